@@ -30,6 +30,7 @@ import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.steps.Disruption;
 import io.operatorlib.etcd.internal.continuous.CatchUp;
 import io.operatorlib.etcd.internal.coreos.ImportCommand;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
@@ -225,6 +226,18 @@ final class EtcdArchitectureTest {
     }
 
     @Test
+    void onlyPodsBesideAFormedClusterAreDeletedWithoutAProposalThatNamesThem() {
+        assertThat(findOtherUsers(Disruption.class, "deleteIdlePod"))
+                .containsOnly("SeedSteps", "VolumeReaders", "RestoreTarget", "Replacement", "TakeBack");
+        assertThat(findOtherUsers(Disruption.class, "deleteUnstartedPod")).containsOnly("Bootstrap");
+        assertThat(CLASSES.get(Disruption.class).getMethods())
+                .filteredOn(method -> !method.getModifiers().contains(JavaModifier.PRIVATE))
+                .map(JavaCodeUnit::getName)
+                .as("no further way around the guard")
+                .containsOnly("plan", "awaitsBudget", "deleteIdlePod", "deleteUnstartedPod");
+    }
+
+    @Test
     void featuresDoNotSeeEachOthersPlans() {
         var features = CLASSES.stream()
                 .filter(type -> !type.getPackageName().equals(Arbiter.class.getPackageName())
@@ -299,6 +312,11 @@ final class EtcdArchitectureTest {
 
     private static Stream<JavaCodeUnit> findCode(Predicate<JavaCodeUnit> test) {
         return CLASSES.stream().flatMap(type -> type.getCodeUnits().stream()).filter(test);
+    }
+
+    private static Stream<String> findOtherUsers(Class<?> owner, String method) {
+        return findCode(unit -> !unit.getOwner().isEquivalentTo(owner) && uses(unit, owner, method))
+                .map(unit -> nameOfFile(unit.getOwner()));
     }
 
     private static String nameOf(JavaCodeUnit unit) {

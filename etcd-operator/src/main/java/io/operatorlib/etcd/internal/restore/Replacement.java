@@ -86,7 +86,7 @@ final class Replacement {
         }
         for (var pod : view.allPods()) {
             if (restoration.replaced().contains(pod.name()) && !pod.terminating()) {
-                plan = Disruption.deletePod(plan, pod);
+                plan = Disruption.deleteIdlePod(plan, view, pod);
             }
         }
         for (var pod : view.allPods()) {

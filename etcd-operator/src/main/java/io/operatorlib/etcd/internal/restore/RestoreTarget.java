@@ -190,7 +190,7 @@ record RestoreTarget(ClusterView view) {
         var plan = Plan.<ClusterStatus>withoutStatus();
         for (var pod : view.allPods()) {
             boolean left = pod.annotations().containsKey(Annotations.RESTORE) && !pod.terminating();
-            plan = left && !needed.contains(pod.name()) ? Disruption.deletePod(plan, pod) : plan;
+            plan = left && !needed.contains(pod.name()) ? Disruption.deleteIdlePod(plan, view, pod) : plan;
         }
         for (var claim : view.allClaims()) {
             var meta = meta(claim);

@@ -121,10 +121,10 @@ final class SeedSteps {
         }
 
         if (pod.get().ended() && !pod.get().terminating()) {
-            return Disruption.deletePod(plan, pod.get());
+            return Disruption.deleteIdlePod(plan, view, pod.get());
         }
         return new RestoreAttempt(pod.get())
-                .repeat(plan, view.now(), before -> Disruption.deletePod(before, pod.get()));
+                .repeat(plan, view.now(), before -> Disruption.deleteIdlePod(before, view, pod.get()));
     }
 
     /** Why a restore ends without a change of the cluster; empty if it goes on. */

@@ -76,7 +76,9 @@ record VolumeReaders(RestoreTarget target, RestoreRequest request, UnaryOperator
             return plan;
         }
         var due = pod.madeAt().plus(PAUSE);
-        return target.view().now().isBefore(due) ? target.lookAgainAt(due) : Disruption.deletePod(plan, pod);
+        return target.view().now().isBefore(due)
+                ? target.lookAgainAt(due)
+                : Disruption.deleteIdlePod(plan, target.view(), pod);
     }
 
     RestoreSource source(String claim) {

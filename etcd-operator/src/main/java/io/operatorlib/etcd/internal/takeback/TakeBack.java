@@ -179,7 +179,7 @@ public final class TakeBack {
         }
         for (var pod : view.seen().watched(PodView.class)) {
             var part = Part.of(pod);
-            plan = strays.contains(part) && part.isFree(view.seen()) ? Disruption.deletePod(plan, pod) : plan;
+            plan = strays.contains(part) && part.isFree(view.seen()) ? Disruption.deleteIdlePod(plan, view, pod) : plan;
         }
         return plan.steps().isEmpty()
                 ? adopt(Adoption.ofNewCluster(view))

@@ -4,7 +4,9 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter.Priority;
+import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.annotation.processing.Generated;
@@ -28,6 +30,9 @@ public interface Proposal extends WithProposal {
 
     /** The name of the member that it changes. */
     Optional<String> member();
+
+    /** The pods that are deleted after the steps. The impact must admit that, if their members serve. */
+    List<PodView> deletedPods();
 
     /** The member that takes the leadership over first. */
     Optional<Member> successor();

@@ -66,11 +66,9 @@ public final class Corrections {
                     || !isIn(member, MemberState.VOTER_PODLESS, MemberState.LEARNER_PODLESS)) {
                 return Contribution.NONE;
             }
-            return Contribution.of(Proposal.of(
-                            Priority.REPAIR,
-                            Impact.NONE,
-                            pod == null ? createPod(member) : Disruption.deletePod(Plan.withoutStatus(), pod))
-                    .withMember(member));
+            var repair = Proposal.of(Priority.REPAIR, Impact.NONE, Plan.withoutStatus())
+                    .withMember(member);
+            return Contribution.of(pod == null ? repair.withSteps(createPod(member)) : repair.withDeletedPods(pod));
         }
         if (pod.terminating()) {
             return Contribution.NONE;

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.cluster.steps;
 
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdAct;
+import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
@@ -17,9 +18,11 @@ import java.util.List;
  * Carries out what the {@link Arbiter} has granted. It is the only class that deletes the pod of a member, or moves the leadership.
  *
  * <p><b>Flow.</b> The next pod is tried by a dry run → the disruption budget refuses evictions → leadership moves away → etcd
- * confirms that all members serve → the proposal's own steps. Each of these can be observed, so nothing is stored.
+ * confirms that all members serve → the proposal's own steps → the pods that it names are deleted. Each of these can be observed, so
+ * nothing is stored.
  *
- * <p><b>Guarantees.</b> The failure of one feature or proposal does not stop another.
+ * <p><b>Guarantees.</b> The failure of one feature or proposal does not stop another. The pod of a serving member is deleted only for a
+ * granted proposal that names the pod, and whose impact says so.
  */
 public final class Disruption {
     private final ClusterView view;
@@ -72,7 +75,17 @@ public final class Disruption {
                     plan.and(proposal.preparation().orElse(empty)),
                     proposal.member().orElseThrow());
         }
-        return plan.and(proposal.steps());
+        plan = plan.and(proposal.steps());
+        for (var pod : proposal.deletedPods()) {
+            plan = mayStop(proposal.impact(), pod) ? delete(plan, pod) : deleteIdlePod(plan, view, pod);
+        }
+        return plan;
+    }
+
+    private boolean mayStop(Impact impact, PodView pod) {
+        return impact == Impact.RESTART
+                || impact == Impact.SHUTDOWN
+                || (impact == Impact.SILENT_RESTART && !view.serving().contains(pod.name()));
     }
 
     private Plan<ClusterStatus> confirmHealthy(Plan<ClusterStatus> plan, String member) {
@@ -112,8 +125,32 @@ public final class Disruption {
                 .count();
     }
 
-    /** Deletes a pod, unless it is terminating already. For a member that may serve, this belongs into a proposal. */
-    public static <S> Plan<S> deletePod(Plan<S> plan, PodView pod) {
+    /**
+     * Deletes a pod in which no member of this cluster serves, so that the arbiter need not be asked.
+     *
+     * @throws IllegalStateException if one may serve. That is a bug of the caller, whose other steps must not run either
+     */
+    public static <S> Plan<S> deleteIdlePod(Plan<S> plan, ClusterView view, PodView pod) {
+        if (mayServe(view, pod)) {
+            throw new IllegalStateException(
+                    "the member " + pod.name() + " may be serving: name its pod in a proposal with the impact RESTART");
+        }
+        return delete(plan, pod);
+    }
+
+    /** While the operator gets no answer from a member, its probes tell whether clients do. */
+    private static boolean mayServe(ClusterView view, PodView pod) {
+        if (!view.inventory().stays(pod.name()) || !view.pod(pod.name()).uid().equals(pod.uid()) || pod.ended()) {
+            return false;
+        }
+        boolean ready = pod.ready() || pod.start().etcdReady();
+        return view.findMember(pod.name())
+                .map(Member::state)
+                .map(state -> state == MemberState.VOTER_SERVING || (state.voter() && ready))
+                .orElse(ready);
+    }
+
+    private static <S> Plan<S> delete(Plan<S> plan, PodView pod) {
         return pod.terminating() ? plan : plan.delete(pod.named());
     }
 

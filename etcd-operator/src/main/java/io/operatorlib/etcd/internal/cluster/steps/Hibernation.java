@@ -29,16 +29,13 @@ public final class Hibernation {
 
     public static Contribution of(ClusterView view) {
         var pods = view.inventory().pods().values();
-        var plan = Plan.<ClusterStatus>withoutStatus();
-        for (var pod : pods) {
-            plan = Disruption.deletePod(plan, pod);
-        }
         String message = pods.isEmpty()
                 ? "hibernated: " + view.inventory().claims().size() + " volumes are kept"
                 : "hibernating: " + pods.size() + " pods are terminating";
         return Contribution.of(ClusterResources.plan(
                         view.seen(), view.record().formed().size()))
-                .with(Proposal.of(Priority.RESIZE, Impact.SHUTDOWN, plan)
+                .with(Proposal.of(Priority.RESIZE, Impact.SHUTDOWN, Plan.withoutStatus())
+                        .withDeletedPods(pods)
                         .withReport(Report.waiting(Reason.HIBERNATED, message)));
     }
 }

@@ -45,10 +45,11 @@ final class MemberPatches {
                 + (differences.isEmpty() ? "it needs a new pod" : String.join("; ", differences));
         boolean onVolume = view.inventory().usesVolume(member);
         var steps = onVolume
-                ? Disruption.deletePod(store(template, /* proven= */ differences.isEmpty()), view.pod(member))
+                ? store(template, /* proven= */ differences.isEmpty())
                 : changeImage(template, impact == Impact.RESTART);
         return Proposal.of(priority, impact, steps.event("MemberChanged", what))
                 .withMember(member)
+                .withDeletedPods(onVolume ? List.of(view.pod(member)) : List.of())
                 .withNextPod(onVolume ? Optional.of(renderPod(template)) : Optional.empty())
                 .withReport(Report.waiting(Reason.ROLLING_OUT, what));
     }

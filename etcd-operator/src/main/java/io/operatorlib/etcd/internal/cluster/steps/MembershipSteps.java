@@ -85,9 +85,10 @@ public final class MembershipSteps {
             String name = delete.member().name();
             boolean former = delete.member().state() == MemberState.UNLISTED_RUNNING;
             return change(
-                    Impact.NONE,
-                    Disruption.deletePod(former ? releaseVolume(name) : EMPTY, view.pod(name)),
-                    "deleting the pod " + name + ", which is not a member");
+                            Impact.NONE,
+                            former ? releaseVolume(name) : EMPTY,
+                            "deleting the pod " + name + ", which is not a member")
+                    .withDeletedPods(view.pod(name));
         }
         if (move instanceof Move.RestorePod restore) {
             // Corrections does that, for all members at once

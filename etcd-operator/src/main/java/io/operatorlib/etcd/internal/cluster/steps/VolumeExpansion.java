@@ -84,10 +84,11 @@ public final class VolumeExpansion {
         for (var pod : inventory.pods().values()) {
             all = all.with(view.requeueAt(inventory.remountAt(pod)));
             if (isStuckBeforeRemount(pod)) {
-                var steps = Disruption.deletePod(empty, pod)
-                        .event("MemberChanged", "changing " + pod.name() + ": its file system grows only in a new pod");
+                var steps = empty.event(
+                        "MemberChanged", "changing " + pod.name() + ": its file system grows only in a new pod");
                 all = all.with(Proposal.of(Priority.REPAIR, Impact.SILENT_RESTART, steps)
-                        .withMember(pod.name()));
+                        .withMember(pod.name())
+                        .withDeletedPods(pod));
             }
         }
         for (String member : tooSmall()) {

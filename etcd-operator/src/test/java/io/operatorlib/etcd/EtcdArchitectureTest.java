@@ -31,6 +31,8 @@ import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
+import io.operatorlib.etcd.internal.cluster.view.ClusterView;
+import io.operatorlib.etcd.internal.cluster.view.RequestedChanges;
 import io.operatorlib.etcd.internal.continuous.CatchUp;
 import io.operatorlib.etcd.internal.coreos.ImportCommand;
 import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
@@ -235,6 +237,18 @@ final class EtcdArchitectureTest {
                 .map(JavaCodeUnit::getName)
                 .as("no further way around the guard")
                 .containsOnly("plan", "awaitsBudget", "deleteIdlePod", "deleteUnstartedPod");
+    }
+
+    @Test
+    void noFurtherStepYieldsToCorruptionOrMaintenanceWithoutAHold() {
+        var readers = findCode(unit -> Part.of(unit.getOwner())
+                        .filter(part -> part != Part.COMPOSITION && part != Part.MAINTENANCE)
+                        .isPresent()
+                && !unit.getOwner().isEquivalentTo(RequestedChanges.class)
+                && (uses(unit, ClusterView.class, "isCorrupt") || uses(unit, RequestedChanges.class, "busy")));
+        assertThat(readers.map(EtcdArchitectureTest::nameOf))
+                .as("these end a move, or decide on steps that are no proposals")
+                .containsOnly("ServingCluster.<init>", "ServingCluster.upkeep", "ServingCluster.rollOut");
     }
 
     @Test

@@ -228,4 +228,13 @@ final class OverlappingChangesTest {
         cluster.notReady("db-c").failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         assertThat(cluster.reason("Ready")).isEqualTo("False QuorumLost");
     }
+
+    @Test
+    void aRolloutThatWaitsForTheAlarmCorruptLeavesNodeDrainsPossible() {
+        var cluster = running(VOLUMES).edited(spec(3, VOLUMES + MEMORY));
+        cluster.alarms = List.of("memberID:1 alarm:CORRUPT ");
+        assertThat(stepsWithBudget(cluster.known())).isEmpty();
+        assertThat(cluster.budgets.get(0).getSpec().getMinAvailable().getIntValue())
+                .isEqualTo(2);
+    }
 }

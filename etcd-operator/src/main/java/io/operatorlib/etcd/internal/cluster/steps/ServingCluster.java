@@ -48,6 +48,7 @@ public final class ServingCluster {
     private ServingCluster(ClusterView view) {
         this.view = view;
         boolean canGrow = view.target().allowsNewMembers(view.seen());
+        // a hold would only delay a move; these end it, so that its learner leaves
         boolean mayMove = view.target().isActive()
                 && !view.rollout().isUnderWay()
                 && !view.isCorrupt()
@@ -217,6 +218,7 @@ public final class ServingCluster {
     private Contribution rollOut() {
         var gate = view.gate();
         if (view.isCorrupt()) {
+            // holds stop only proposals, not the snapshot before an upgrade or the budget that refuses drains
             return Contribution.NONE;
         }
         if (gate.holds(view.target())) {

@@ -20,6 +20,7 @@ public record RequestedChanges(
 
     /** The same members. One that is to be replaced and does not answer counts as lost: it leaves before the new one joins. */
     List<Member> markLost(List<Member> members) {
+        // the removal of a lost member waits for no hold, so the defragmentation is checked here
         boolean removable = !busy
                 && members.stream().filter(member -> member.state().voter()).count() >= ENOUGH_VOTERS;
         return members.stream()

@@ -227,8 +227,13 @@ public record RestoreRequest(
         return declaredAt.plus(PATIENCE);
     }
 
+    /** When a restore ends that is only overdue. */
+    Instant suspendedUntil() {
+        return expiresAt().plus(LARGEST_CLOCK_ERROR);
+    }
+
     boolean isWithinClockError(Instant now) {
-        return now.isBefore(expiresAt().plus(LARGEST_CLOCK_ERROR));
+        return now.isBefore(suspendedUntil());
     }
 
     Optional<String> successor() {

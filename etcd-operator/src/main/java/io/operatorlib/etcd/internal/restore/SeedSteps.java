@@ -15,13 +15,18 @@ import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
 /** The first half of a restore: a new member restores the data beside the old members, until it can replace them. */
 final class SeedSteps {
-    /** How long a member that is not in trouble may take after {@link RestoreRequest#PATIENCE}: the limit of a fetch. */
-    private static final Duration LONGEST_ATTEMPT = Duration.ofHours(1);
+    /** How long an overdue member may run no step of the restore: enough to pull an image, and to open the largest database. */
+    private static final Duration LONGEST_IDLE = Duration.ofHours(1);
+
+    /** Ends a step that hangs. It is far more than the largest database needs, and no data is replaced days after the request. */
+    private static final Duration LONGEST_RESTORE = Duration.ofHours(12);
 
     /** The end of a restore that has no other trouble. */
     private static final ProgramResult.Failed LATE =
@@ -47,7 +52,6 @@ final class SeedSteps {
     }
 
     Contribution work() {
-        var plan = Plan.<ClusterStatus>withoutStatus();
         var found = target.request(restoration);
         if (found.isEmpty()) {
             return Contribution.of(abandon()
@@ -64,11 +68,12 @@ final class SeedSteps {
         }
         var refusal = refusal(request, attempt);
         if (refusal.filter(why -> restsOnTheClockAlone(why, request)).isPresent()
-                && trouble(attempt).isEmpty()) {
-            return Contribution.of(plan.requeueAfter(RestoreRequest.LOOK_AT_THE_CLOCK));
+                && trouble(request, attempt).isEmpty()) {
+            return Contribution.of(
+                    request.hold(describeSuspension(request)).requeueAfter(RestoreRequest.LOOK_AT_THE_CLOCK));
         }
         if (refusal.isPresent()) {
-            return Contribution.of(request.refuse(plan, refusal.get())
+            return Contribution.of(request.refuse(Plan.<ClusterStatus>withoutStatus(), refusal.get())
                     .warningEvent(
                             "RestoreRefused",
                             "the EtcdRestore " + restoration.restore() + " has ended, and the cluster keeps its data: "
@@ -88,7 +93,22 @@ final class SeedSteps {
                 .and(runSeed(pod))
                 .and(target.lookAgainAt(pod.map(seed -> seed.start().steadyAt())
                         .filter(view.now()::isBefore)
-                        .orElseGet(request::expiresAt))));
+                        .orElseGet(() -> findNextCheck(request)))));
+    }
+
+    /** No event tells that an overdue restore has reached a limit. */
+    private Instant findNextCheck(RestoreRequest request) {
+        return view.now().isBefore(request.expiresAt())
+                ? request.expiresAt()
+                : view.now().plus(RestoreRequest.LOOK_AT_THE_CLOCK);
+    }
+
+    private String describeSuspension(RestoreRequest request) {
+        return "the restore is suspended, because it is overdue and makes no progress. It expires at "
+                + request.suspendedUntil().truncatedTo(ChronoUnit.SECONDS)
+                + ". Check the clock of the operator's node, and see kubectl -n "
+                + view.meta().namespace() + " describe pod " + restoration.seed()
+                + ". To try again, delete the EtcdRestore and create it again";
     }
 
     /** After this step, the new member is deleted. A request that is still open then begins again. */
@@ -133,10 +153,12 @@ final class SeedSteps {
         if (refusal.isPresent() || view.now().isBefore(request.expiresAt())) {
             return refusal;
         }
-        var trouble = trouble(attempt);
+        var trouble = trouble(request, attempt);
+        var recently = view.now().minus(LONGEST_IDLE);
         boolean works = attempt.isPresent()
                 && trouble.isEmpty()
-                && view.now().isBefore(request.expiresAt().plus(LONGEST_ATTEMPT));
+                && (request.expiresAt().isAfter(recently) || attempt.get().hasWorkedSince(recently))
+                && view.now().isBefore(request.declaredAt().plus(LONGEST_RESTORE));
         return works
                 ? Optional.empty()
                 : Optional.of(trouble.map(why -> new ProgramResult.Failed(LATE.reason(), LATE.message() + ": " + why))
@@ -144,8 +166,9 @@ final class SeedSteps {
     }
 
     /** What keeps the new member from serving; empty if nothing is known. */
-    private Optional<String> trouble(Optional<RestoreAttempt> attempt) {
-        return attempt.flatMap(RestoreAttempt::failure)
+    private Optional<String> trouble(RestoreRequest request, Optional<RestoreAttempt> attempt) {
+        return attempt.filter(any -> !any.retriesFailureBefore(request.expiresAt()))
+                .flatMap(RestoreAttempt::failure)
                 .map(ProgramResult.Failed::message)
                 .or(() -> target.writeFailure(restoration.seed()))
                 .or(() -> target.specProblem().map(RestoreRequest::ofCluster))

@@ -2,17 +2,26 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1ContainerState;
+import io.kubernetes.client.openapi.models.V1ContainerStateRunning;
+import io.kubernetes.client.openapi.models.V1ContainerStateTerminated;
+import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodCondition;
+import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
+import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -201,5 +210,67 @@ final class RestoreStepsTest {
 
         assertThat(steps().toString())
                 .contains("keep-until=2040", "undo=the way back", Restoration.ANNOTATION + "=null");
+    }
+
+    /** Begins a restore, and returns the pod of its new member. */
+    private V1Pod beginWith(V1ContainerStatus fetch) {
+        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
+        patched(steps().get(0));
+        var pod = ClusterFixture.observed((V1Pod) ((Step.Create) steps().get(1)).object());
+        cluster.pods.put(pod.getMetadata().getName(), pod);
+        return pod.status(new V1PodStatus().addInitContainerStatusesItem(fetch.name(InitialData.FETCH)));
+    }
+
+    private static V1ContainerStatus running() {
+        return new V1ContainerStatus().state(new V1ContainerState().running(new V1ContainerStateRunning()));
+    }
+
+    private static V1ContainerState endedAt(int minute, int exitCode) {
+        return new V1ContainerState()
+                .terminated(new V1ContainerStateTerminated()
+                        .exitCode(exitCode)
+                        .message("the log")
+                        .finishedAt(ClusterFixture.NOW.atOffset(ZoneOffset.UTC).plusMinutes(minute)));
+    }
+
+    private String stepsAt(int minute) {
+        cluster.now = ClusterFixture.NOW.plus(Duration.ofMinutes(minute));
+        return steps().toString();
+    }
+
+    @Test
+    void aRestoreThatStillWorksGoesOnForTwelveHours() {
+        beginWith(running());
+        assertThat(stepsAt(80)).doesNotContain("r-restore");
+        assertThat(stepsAt(719)).doesNotContain("r-restore");
+        assertThat(cluster.plan().requeueAfter()).contains(RestoreRequest.LOOK_AT_THE_CLOCK);
+        assertThat(stepsAt(720)).contains("Expired");
+    }
+
+    @Test
+    void aSlowRestoreReplacesTheClusterOnlyWithinAnHourOfItsLastStep() {
+        var pod = beginWith(new V1ContainerStatus().state(endedAt(240, 0)));
+        pod.getStatus()
+                .podIP("10.0.0.9")
+                .addConditionsItem(new V1PodCondition().type("Ready").status("True"));
+        assertThat(stepsAt(245)).contains("restore-checked");
+        assertThat(stepsAt(300)).contains("Expired").doesNotContain("restore-checked");
+    }
+
+    @Test
+    void aFetchThatWasRepeatedInTimeMayFinishButNotFailAgain() {
+        var fetch = running().lastState(endedAt(2, 1));
+        beginWith(fetch);
+        assertThat(stepsAt(20)).doesNotContain("r-restore");
+        fetch.lastState(endedAt(21, 1));
+        assertThat(stepsAt(22)).contains("Expired");
+    }
+
+    @Test
+    void aSuspendedRestoreSaysSoAndWhatToDo() {
+        beginWith(new V1ContainerStatus());
+        assertThat(stepsAt(74)).doesNotContain("r-restore");
+        assertThat(stepsAt(75)).contains("held=the restore is suspended", "kubectl -n ns describe pod db-");
+        assertThat(stepsAt(195)).contains("Expired");
     }
 }

@@ -75,8 +75,9 @@ public record PodView(
      *
      * @param complete whether it has succeeded
      * @param result its termination message
+     * @param endedAt when its last run has ended; the epoch if none has
      */
-    public record RestoreStep(String name, boolean complete, String result) {
+    public record RestoreStep(String name, boolean complete, String result, boolean running, Instant endedAt) {
         private static RestoreStep of(V1ContainerStatus status) {
             var end = Stream.of(status.getState(), status.getLastState())
                     .flatMap(state -> state == null ? Stream.empty() : Stream.ofNullable(state.getTerminated()))
@@ -85,7 +86,11 @@ public record PodView(
                     text(status.getName()),
                     end.filter(ended -> Integer.valueOf(0).equals(ended.getExitCode()))
                             .isPresent(),
-                    text(end.map(ended -> ended.getMessage()).orElse("")));
+                    text(end.map(ended -> ended.getMessage()).orElse("")),
+                    PodHealth.state(status).getRunning() != null,
+                    end.map(ended -> ended.getFinishedAt())
+                            .map(OffsetDateTime::toInstant)
+                            .orElse(Instant.EPOCH));
         }
 
         private Optional<String> trouble() {

@@ -64,6 +64,21 @@ public record RestoreAttempt(PodView pod) {
         return pod.trouble().map(text -> new ProgramResult.Failed(reason, text + advice));
     }
 
+    /** Tells whether a step runs, or has ended after this time. */
+    public boolean hasWorkedSince(Instant time) {
+        return !pod.terminating()
+                && pod.restoreSteps().stream()
+                        .anyMatch(step -> step.running() || step.endedAt().isAfter(time));
+    }
+
+    /** Tells whether a step that last failed before this time runs again. That is of no use for etcdutl. */
+    public boolean retriesFailureBefore(Instant time) {
+        return !failsIn(InitialData.RESTORE)
+                && failedStep()
+                        .filter(step -> step.running() && step.endedAt().isBefore(time))
+                        .isPresent();
+    }
+
     /** The failure, if only a user can end it. */
     public Optional<ProgramResult.Failed> refusal() {
         return failure().filter(failed -> failedStep().isPresent() && !PASSING.contains(failed.reason()));

@@ -16,10 +16,12 @@ import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
+import io.operatorlib.etcd.internal.cluster.steps.MembershipSteps;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.time.Duration;
@@ -412,5 +414,27 @@ final class MaintenanceStepsTest {
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False EditRefused");
         assertThat(cluster.message("SpecAccepted")).contains(advice);
         assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+    }
+
+    @Test
+    void aRequestedReplacementIsNamedAsTheCauseOfTheRemoval() {
+        var cluster = cluster(",'maintenance':{'requests':{'replaceMember':'db-a'}}", 1, 1);
+        apply(cluster, cluster.plan());
+        assertThat(describeRemoval(cluster, "db-a")).isEqualTo("removed db-a: its replacement was requested");
+        assertThat(describeRemoval(cluster, "db-b")).isEqualTo("removed db-b: it is not needed");
+
+        var silent = pod(cluster, "db-a");
+        cluster.pods.remove("db-a");
+        cluster.known().pods.put("db-a", silent);
+        assertThat(cluster.plan().events())
+                .map(Plan.Note::message)
+                .contains("removed db-a: its replacement was requested");
+    }
+
+    private static String describeRemoval(ClusterFixture cluster, String member) {
+        var view = cluster.view();
+        var removal = new MembershipSteps(view, Arbiter.Priority.REQUEST, Optional.empty())
+                .remove(view.findMember(member).orElseThrow());
+        return removal.steps().events().get(0).message();
     }
 }

@@ -133,11 +133,13 @@ public final class MembershipSteps {
     /** Removes a member from the member list. */
     public Proposal remove(Member member) {
         boolean lost = member.state() == MemberState.VOTER_LOST || member.state() == MemberState.LEARNER_LOST;
-        return remove(
-                member,
-                lost
-                        ? "its data is lost"
-                        : view.corrupt().isOutvoted(member.name()) ? "its data is corrupt" : "it is not needed");
+        if (!lost && view.corrupt().isOutvoted(member.name())) {
+            return remove(member, "its data is corrupt");
+        }
+        if (view.requested().replaced().equals(Optional.of(member.name()))) {
+            return remove(member, "its replacement was requested");
+        }
+        return remove(member, lost ? "its data is lost" : "it is not needed");
     }
 
     Proposal remove(Member member, String why) {

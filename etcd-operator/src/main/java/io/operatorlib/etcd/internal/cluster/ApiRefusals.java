@@ -26,6 +26,12 @@ public final class ApiRefusals {
                 && mentions(outcome, "Pod", String.valueOf(id));
     }
 
+    /** The words of the API server, without the other failed steps that the library appends. */
+    public static String quote(Outcome.Failed failed) {
+        int others = failed.message().indexOf("; also failed: ");
+        return others < 0 ? failed.message() : failed.message().substring(0, others);
+    }
+
     private static boolean mentions(Outcome outcome, String createdKind, String text) {
         return outcome instanceof Outcome.Failed failed
                 && failed.creates(createdKind)

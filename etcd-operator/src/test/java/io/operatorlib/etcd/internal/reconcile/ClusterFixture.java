@@ -86,7 +86,7 @@ public final class ClusterFixture {
     public ExternalState<Membership> membership = ExternalState.unknown("no member serves");
     private ExternalState.Cause whyNoMembership = ExternalState.Cause.of(ExternalState.Cause.Type.TIMEOUT);
     public ExternalState<ClusterVersion> version = ExternalState.known(new ClusterVersion(6, false));
-    Outcome lastOutcome = new Outcome.None();
+    public Outcome lastOutcome = new Outcome.None();
     public final List<IssuedSecret> secrets = new ArrayList<>();
     ExternalState.Cause whyNoSecrets = ExternalState.Cause.of(ExternalState.Cause.Type.FORBIDDEN);
     public ExternalState<NamedSecrets> named = ExternalState.unknown("no Secret was read");

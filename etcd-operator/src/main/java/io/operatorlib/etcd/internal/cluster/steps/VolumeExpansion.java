@@ -5,6 +5,7 @@ import io.operatorlib.Condition;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Storage;
+import io.operatorlib.etcd.internal.cluster.ApiRefusals;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter.Priority;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
@@ -145,7 +146,8 @@ public final class VolumeExpansion {
                 .filter(member -> failed.concerns("PersistentVolumeClaim", member))
                 .findFirst()
                 .map(member -> "the volume of " + member + " cannot grow to spec.storage.persistent.size: "
-                        + failed.message() + ". Set allowVolumeExpansion in the StorageClass, or raise the quota."
+                        + ApiRefusals.quote(failed)
+                        + ". Set allowVolumeExpansion in the StorageClass, or raise the quota."
                         + " Or name another storageClassName, which replaces the members; or set the size back");
     }
 

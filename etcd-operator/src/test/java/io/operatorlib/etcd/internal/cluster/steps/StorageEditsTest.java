@@ -8,11 +8,13 @@ import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
 import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimCondition;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
+import io.operatorlib.Outcome;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import io.operatorlib.internal.engine.attempt.Failure;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -231,5 +233,17 @@ final class StorageEditsTest {
         cluster.generation = 2;
         assertThat(cluster.steps()).isNotEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("True Accepted");
+    }
+
+    @Test
+    void aRefusedExpansionQuotesTheApiServerAndNoStepsOfThePlan() {
+        var cluster = running(ONE).edited(spec(TWO));
+        var failure = Failure.first(ClusterFixture.SEEDS.stream()
+                .map(name -> new Failure("Patch PersistentVolumeClaim " + name, "Forbidden", "no resize"))
+                .toList());
+        cluster.lastOutcome = new Outcome.Failed(failure.step(), failure.reason(), failure.message(), cluster.now, 1);
+
+        assertThat(cluster.reason("VolumesExpanded")).isEqualTo("False ExpansionRefused");
+        assertThat(cluster.message("VolumesExpanded")).contains("size: no resize. Set allowVolumeExpansion");
     }
 }

@@ -41,13 +41,18 @@ final class Diagnosis {
     private final Doc cluster;
     private final @Nullable List<Doc> pods;
     private final OperatorPresence operator;
+    private final Doc backup;
 
-    /** @param pods null if they cannot be read */
-    Diagnosis(Kubectl kubectl, Doc cluster, @Nullable List<Doc> pods, OperatorPresence operator) {
+    /**
+     * @param pods null if they cannot be read
+     * @param backup the EtcdBackup that has stored the newest state, if one is known
+     */
+    Diagnosis(Kubectl kubectl, Doc cluster, @Nullable List<Doc> pods, OperatorPresence operator, Doc backup) {
         this.kubectl = kubectl;
         this.cluster = cluster;
         this.pods = pods;
         this.operator = operator;
+        this.backup = backup;
     }
 
     Verdict judge() {
@@ -203,19 +208,15 @@ final class Diagnosis {
         return switch (reason) {
             case "QuorumLost" ->
                 cluster.has("status.reason")
-                        ? next("Bring the members back, or restore a snapshot:", "etcd", "restore", name)
+                        ? restore("Bring the members back, or restore")
                         : next(
                                 "Bring the members back, or apply the EtcdRestore in the condition Ready:",
                                 "describe",
                                 "etcd",
                                 name);
-            case "DataLost" -> next("Restore a snapshot:", "etcd", "restore", name);
+            case "DataLost" -> restore("Restore");
             case "NoMajority", "DataDiffers" ->
-                next(
-                        "Use recover --member with the member that you trust, or restore a snapshot:",
-                        "etcd",
-                        "restore",
-                        name);
+                restore("Use recover --member with the member that you trust, or restore");
             case "NoSpace" ->
                 cluster.is("spec.maintenance.compactWhenFull", "true")
                         ? next(
@@ -260,6 +261,19 @@ final class Diagnosis {
                     "LeaderUnsettled" -> adviseOnPods().orElseGet(this::adviseOnSilence);
             default -> adviseOnPods().orElseGet(() -> isProgressing() ? awaitOperator() : describeCluster());
         };
+    }
+
+    /** A restore from a continuous backup is refused unless it names a state. */
+    private Next restore(String advice) {
+        return backup.is("spec.schedule.continuous", "true")
+                ? next(
+                        advice + " the latest stored state:",
+                        "etcd",
+                        "restore",
+                        cluster.name(),
+                        "--to=latest",
+                        "--backup=" + backup.name())
+                : next(advice + " a snapshot:", "etcd", "restore", cluster.name());
     }
 
     private boolean isProgressing() {

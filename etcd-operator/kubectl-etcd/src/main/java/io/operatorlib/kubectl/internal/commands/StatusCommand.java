@@ -55,7 +55,8 @@ final class StatusCommand extends ClusterCommand {
         } catch (Failure e) {
             warnings.add("the status was not compared with the pods: " + e.text());
         }
-        var diagnosis = new Diagnosis(kubectl, cluster, pods, operator);
+        var backups = readBackups(kubectl, cluster);
+        var diagnosis = new Diagnosis(kubectl, cluster, pods, operator, backups.newest());
         var verdict = diagnosis.judge();
         cluster.list("status.conditions").stream()
                 .filter(any -> any.is("status", "False") || any.is("reason", "CertificateExpires"))
@@ -65,13 +66,13 @@ final class StatusCommand extends ClusterCommand {
                 .map(Resources::describe)
                 .distinct()
                 .forEach(warnings::add);
-        var backup = findBackup(kubectl, cluster, warnings);
+        warnings.addAll(backups.warnings());
         return Doc.of(verdict)
                 .with("name", cluster.name())
                 .with("namespace", kubectl.namespace())
                 .with("members", diagnosis.describeMembers(verdict.stale()))
                 .with("database", cluster.at("status.database"))
-                .with("backup", backup)
+                .with("backup", backups.summary())
                 .with("operator", operator)
                 .with("warnings", warnings);
     }
@@ -90,28 +91,38 @@ final class StatusCommand extends ClusterCommand {
         }
     }
 
-    private static Doc findBackup(Kubectl kubectl, Doc cluster, List<String> warnings) {
+    /** @param newest the EtcdBackup that has stored the newest state, if one is known */
+    private record Backups(Doc newest, Doc summary, List<String> warnings) {
+        static Backups withoutState(String message, List<String> warnings) {
+            return new Backups(Doc.NONE, Doc.NONE.with("message", message), warnings);
+        }
+    }
+
+    private static Backups readBackups(Kubectl kubectl, Doc cluster) {
         try {
             var backups = Resources.listFor(kubectl, Resources.BACKUPS, cluster);
-            backups.stream()
+            var warnings = backups.stream()
                     .filter(any -> any.is("status.phase", "Failing"))
-                    .forEach(any -> warnings.add(
-                            "the backup " + any.name() + " fails: " + Resources.describe(any.condition("Ready"))));
+                    .map(any -> "the backup " + any.name() + " fails: " + Resources.describe(any.condition("Ready")))
+                    .toList();
             return backups.stream()
                     .filter(any -> any.has("status.lastVerified")
                             || findLastPeriod(any).exists())
                     .max(Comparator.comparing(StatusCommand::findLastStored))
-                    .map(last -> last.at("status")
-                            .only("lastVerified", "continuous")
-                            .with("name", last.name())
-                            .with("message", describeBackup(kubectl, cluster, last)))
-                    .orElseGet(() -> Doc.NONE.with(
-                            "message",
-                            backups.isEmpty() ? "none: no EtcdBackup names this cluster" : "no verified snapshot yet"));
+                    .map(last -> new Backups(
+                            last,
+                            last.at("status")
+                                    .only("lastVerified", "continuous")
+                                    .with("name", last.name())
+                                    .with("message", describeBackup(kubectl, cluster, last)),
+                            warnings))
+                    .orElseGet(() -> Backups.withoutState(
+                            backups.isEmpty() ? "none: no EtcdBackup names this cluster" : "no verified snapshot yet",
+                            warnings));
         } catch (Failure e) {
-            return Doc.NONE.with(
-                    "message",
-                    "unknown: " + (e.isForbidden() ? "you have no permission to list EtcdBackups" : e.text()));
+            return Backups.withoutState(
+                    "unknown: " + (e.isForbidden() ? "you have no permission to list EtcdBackups" : e.text()),
+                    List.of());
         }
     }
 

@@ -236,8 +236,13 @@ abstract class RequestCommand extends ChangeCommand {
                 && condition.number("observedGeneration") == cluster.number("metadata.generation");
     }
 
+    /** With the subject, because the operator refuses {@code moveLeaderTo} alone. */
     private Doc removal() {
-        return Doc.NONE.with(REQUESTS + "." + field, Doc.NONE);
+        var removed = Doc.NONE.with(field, Doc.NONE);
+        for (String name : subject().fields().keySet()) {
+            removed = removed.with(name, Doc.NONE);
+        }
+        return Doc.NONE.with(REQUESTS, removed);
     }
 
     @Override

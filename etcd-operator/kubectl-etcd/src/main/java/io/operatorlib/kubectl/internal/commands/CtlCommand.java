@@ -74,7 +74,7 @@ final class CtlCommand extends ClusterCommand {
 
     @Override
     int run(Kubectl kubectl, Doc cluster) {
-        checkArguments();
+        checkArguments(kubectl, cluster);
         var pod = choosePod(kubectl, cluster);
         String user = Text.or(userSecret, cluster.text("spec.userSecret"));
         if (local) {
@@ -88,9 +88,10 @@ final class CtlCommand extends ClusterCommand {
         }
     }
 
-    private void checkArguments() {
+    private void checkArguments(Kubectl kubectl, Doc cluster) {
         if (arguments.isEmpty()) {
-            throw new Failure("give etcdctl's arguments after --, as in: kubectl etcd ctl db -- member list");
+            throw new Failure("give etcdctl's arguments after --, as in: "
+                    + kubectl.suggest("etcd", "ctl", cluster.name(), "--", "member", "list"));
         }
         if (arguments.stream()
                 .takeWhile(any -> !any.equals("--"))

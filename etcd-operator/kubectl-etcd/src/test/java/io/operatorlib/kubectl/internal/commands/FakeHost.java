@@ -138,11 +138,13 @@ final class FakeHost implements Host {
 
     /** Runs the plugin, and returns all that it has printed. */
     String expect(int exitCode, String words) {
+        return expect(exitCode, List.of(words.split(" ", -1)));
+    }
+
+    String expect(int exitCode, List<String> words) {
         out = new StringWriter();
         err = new StringWriter();
-        assertThat(KubectlEtcd.run(this, List.of(words.split(" ", -1))))
-                .as("%s%s", err, out)
-                .isEqualTo(exitCode);
+        assertThat(KubectlEtcd.run(this, words)).as("%s%s", err, out).isEqualTo(exitCode);
         return (err.toString() + out).replace(System.lineSeparator(), "\n");
     }
 

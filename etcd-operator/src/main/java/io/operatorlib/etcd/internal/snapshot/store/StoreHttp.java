@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import okhttp3.Authenticator;
+import okhttp3.ConnectionPool;
 import okhttp3.Credentials;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
@@ -41,6 +43,9 @@ final class StoreHttp implements AutoCloseable {
 
     /** How long a store may neither send nor take a byte. */
     private static final Duration SILENCE = Duration.ofSeconds(60);
+
+    /** How long an unused connection stays open. It is OkHttp's default. */
+    private static final Duration IDLE = Duration.ofMinutes(5);
 
     /** For a deletion, which must also remove what was uploaded when the time is over. */
     private static final Duration CLEAN_UP = Duration.ofSeconds(15);
@@ -71,6 +76,8 @@ final class StoreHttp implements AutoCloseable {
         trust = new StoreTrust(options, caBundle);
         var builder = new OkHttpClient.Builder()
                 .protocols(List.of(Protocol.HTTP_1_1))
+                // OkHttp keeps five by default, so reading ahead would connect again and again
+                .connectionPool(new ConnectionPool(ReadAhead.WINDOW, IDLE.toSeconds(), TimeUnit.SECONDS))
                 .followRedirects(false)
                 .connectTimeout(CONNECT)
                 .readTimeout(SILENCE)

@@ -166,7 +166,7 @@ public final class ContinuousBackupCost {
     }
 
     /** 0 when the process has ended. */
-    private static long readPeakMebibytes(ChildProcess child) {
+    static long readPeakMebibytes(ChildProcess child) {
         try {
             return Files.readAllLines(Path.of("/proc/" + child.process().pid() + "/status")).stream()
                     .filter(line -> line.startsWith("VmHWM"))

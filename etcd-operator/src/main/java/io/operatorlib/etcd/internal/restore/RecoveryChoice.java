@@ -22,8 +22,11 @@ import java.util.stream.Collectors;
  * <p><b>Limits.</b> A lost node is a usual cause of a recovery, so a volume that cannot be read is passed over, and reported.
  */
 final class RecoveryChoice implements SourceChoice {
-    /** Time for another node to pull the image and to read its volume. */
+    /** Time for another node to pull the image and to begin reading its volume. */
     private static final Duration WAIT_FOR_ALL = Duration.ofMinutes(2);
+
+    /** A large volume takes minutes to read, and may have the last writes. It is awaited until so long before the request expires. */
+    private static final Duration TIME_TO_BEGIN = Duration.ofMinutes(2);
 
     private final RestoreTarget target;
     private final RestoreRequest request;
@@ -75,7 +78,9 @@ final class RecoveryChoice implements SourceChoice {
                 .max(Comparator.comparing(claim -> pods.reading(claim).orElseThrow(), Reading.PROGRESS));
         var due = best.map(pods::name)
                 .flatMap(target::pod)
-                .map(pod -> pod.madeAt().plus(WAIT_FOR_ALL))
+                .map(pod -> unread.stream().anyMatch(pods::isBeingRead)
+                        ? request.expiresAt().minus(TIME_TO_BEGIN)
+                        : pod.madeAt().plus(WAIT_FOR_ALL))
                 .orElseGet(request::expiresAt);
         if (best.isPresent() && (unread.isEmpty() || !target.view().now().isBefore(due))) {
             return begin.apply(

@@ -51,6 +51,13 @@ record VolumeReaders(RestoreTarget target, RestoreRequest request, UnaryOperator
         }
     }
 
+    boolean isBeingRead(String claim) {
+        return target.pod(name(claim)).stream()
+                .filter(pod -> !pod.terminating())
+                .flatMap(pod -> pod.restoreSteps().stream())
+                .anyMatch(PodView.RestoreStep::running);
+    }
+
     String whyUnread(String claim) {
         return "the volume " + claim
                 + target.pod(name(claim))

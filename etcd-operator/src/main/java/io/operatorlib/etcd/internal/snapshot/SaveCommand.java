@@ -192,6 +192,7 @@ public final class SaveCommand {
     private Catalog.Snapshot save(EtcdMember member, @Nullable JsonObject resource, int attempts) {
         var takenAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         String key = Catalog.newKey(arguments.cluster(), takenAt) + encoding.suffix();
+        var timeBefore = progress.remaining();
         var sent = upload(member, key);
         EtcdMember next;
         try {
@@ -199,7 +200,7 @@ public final class SaveCommand {
             var verification = new Verification(store, encoding, etcd, progress)
                     .verify(key, sent.size(), sent.sha256(), keys, member);
             next = verification.again();
-            if (next == null || attempts == 1) {
+            if (next == null || attempts == 1 || !hasTimeToRepeat(timeBefore, progress.remaining())) {
                 var manifest = new Manifest(
                         isPlain() ? Manifest.PLAIN_FORMAT : Manifest.FORMAT,
                         arguments.cluster(),
@@ -230,6 +231,11 @@ public final class SaveCommand {
         }
         discard(key);
         return save(next, resource, attempts - 1);
+    }
+
+    /** A further attempt deletes an intact snapshot first, so there must be time to finish it, even at half the speed. */
+    static boolean hasTimeToRepeat(Duration leftBefore, Duration leftNow) {
+        return leftNow.compareTo(leftBefore.minus(leftNow).multipliedBy(2)) > 0;
     }
 
     private boolean isPlain() {

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.maintenance;
 
+import java.time.ZoneOffset;
 import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -426,6 +427,10 @@ final class MaintenanceStepsTest {
         var silent = pod(cluster, "db-a");
         cluster.pods.remove("db-a");
         cluster.known().pods.put("db-a", silent);
+        assertThat(cluster.steps()).as("it may be hashing").noneMatch(step -> step.startsWith("Remove"));
+        silent.getStatus().getConditions().get(0).status("False").lastTransitionTime(cluster.now.atOffset(ZoneOffset.UTC));
+        assertThat(cluster.steps()).as("it may still be hashing").noneMatch(step -> step.startsWith("Remove"));
+        cluster.now = cluster.now.plusSeconds(61);
         assertThat(cluster.plan().events())
                 .map(Plan.Note::message)
                 .contains("removed db-a: its replacement was requested");

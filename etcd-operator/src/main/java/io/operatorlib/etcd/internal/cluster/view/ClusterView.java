@@ -104,7 +104,7 @@ public final class ClusterView {
         var target = fit.check(unchecked);
         var members = requested()
                 .markLost(new LostMembers(inventory, record(), membership())
-                        .markLost(inventory.members(membership(), target.template())))
+                        .markLost(inventory.members(membership(), target.template())), inventory)
                 .stream()
                 .filter(member -> !hangs(member))
                 .toList();

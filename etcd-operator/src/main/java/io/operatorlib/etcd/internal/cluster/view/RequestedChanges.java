@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.cluster.view;
 
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.pods.PodStart;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import java.util.List;
@@ -19,16 +21,25 @@ public record RequestedChanges(
     private static final int ENOUGH_VOTERS = 3;
 
     /** The same members. One that is to be replaced and does not answer counts as lost: it leaves before the new one joins. */
-    List<Member> markLost(List<Member> members) {
+    List<Member> markLost(List<Member> members, MemberInventory inventory) {
         // the removal of a lost member waits for no hold, so the defragmentation is checked here
         boolean removable = !busy
                 && members.stream().filter(member -> member.state().voter()).count() >= ENOUGH_VOTERS;
         return members.stream()
                 .map(member -> removable
                                 && member.state() == MemberState.VOTER_SILENT
-                                && replaced.equals(Optional.of(member.name()))
+                                && replaced.equals(Optional.of(member.name())) && !mayBeHashing(member, inventory)
                         ? new Member(member.name(), member.id(), MemberState.VOTER_LOST, member.leader())
                         : member)
                 .toList();
+    }
+
+    /** The request itself starts a comparison of the members, and each is silent while it hashes a large database. */
+    private static boolean mayBeHashing(Member member, MemberInventory inventory) {
+        var pod = inventory.pods().get(member.name());
+        return pod != null
+                && pod.trouble().isEmpty()
+                && !pod.health().nodeAway()
+                && !pod.isUnreadyFor(PodStart.PATIENCE, inventory.now());
     }
 }

@@ -227,6 +227,10 @@ final class OverlappingChangesTest {
         }
         cluster.notReady("db-c").failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         assertThat(cluster.reason("Ready")).isEqualTo("False QuorumLost");
+
+        var since = cluster.now.atOffset(ZoneOffset.UTC);
+        cluster.pods.values().forEach(pod -> pod.getStatus().startTime(since).getConditions().get(0).lastTransitionTime(since));
+        assertThat(cluster.reason("Ready")).as("new members exit like that before they join").isNotEqualTo("False QuorumLost");
     }
 
     @Test

@@ -50,11 +50,18 @@ public final class JoinFlags {
 
     /** Tells whether a pod still has the flags of its first start, and not those of a member that has {@link #joined}. */
     static boolean nameOtherMembers(V1Pod pod) {
+        return readAnnotation(pod, Annotations.JOIN_MEMBERS).contains(",");
+    }
+
+    /** Tells whether a pod was created for a new member, and not for one that had its data already. */
+    static boolean namedOtherMembersAtFirst(V1Pod pod) {
+        return readAnnotation(pod, Annotations.INITIAL_CLUSTER).contains(" ");
+    }
+
+    private static String readAnnotation(V1Pod pod, String key) {
         return Optional.ofNullable(pod.getMetadata())
                 .map(V1ObjectMeta::getAnnotations)
-                .map(annotations -> annotations.get(Annotations.JOIN_MEMBERS))
-                .filter(members -> members.contains(","))
-                .isPresent();
+                .map(annotations -> annotations.get(key)).orElse("");
     }
 
     static void addVariables(V1Container etcd) {

@@ -59,6 +59,10 @@ public record PodHealth(
         var etcd = Pods.containerStatus(pod, Containers.ETCD);
         var ready = Pods.condition(pod, "Ready");
         boolean joining = JoinFlags.nameOtherMembers(pod);
+        // a learner is promoted before it is first ready, and its last exit is then still the one from before it joined
+        boolean justJoined = PodStart.of(pod).neverReady()
+                && JoinFlags.namedOtherMembersAtFirst(pod)
+                && etcd.map(container -> state(container).getRunning()).isPresent();
         // the node controller changes Ready only; the kubelet would have changed both
         boolean nodeAway = (ready.filter(any -> "False".equals(any.getStatus()))
                                 .filter(any -> !"ReadinessGatesNotReady".equals(any.getReason()))
@@ -86,7 +90,7 @@ public record PodHealth(
                         .isPresent(),
                 etcd.filter(container -> !hasBeenReady(container, time(ready)))
                         .flatMap(PodHealth::lastExit)
-                        .filter(exit -> TerminationCause.isMissingData(exit, joining))
+                        .filter(exit -> TerminationCause.isMissingData(exit, joining || justJoined))
                         .isPresent(),
                 MemberProbes.killsWithoutReadsAfter(pod).orElse(null));
     }

@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart.monitoring;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
@@ -17,6 +16,7 @@ import io.operatorlib.quickstart.histories.ArchivedOperator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

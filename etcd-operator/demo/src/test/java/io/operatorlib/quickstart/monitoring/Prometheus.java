@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart.monitoring;
 
-
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -52,14 +51,20 @@ public final class Prometheus implements AutoCloseable {
         this.folder = folder;
         discoverPods();
         var config = read("prometheus.yaml");
-        config.add("global", Json.parse("{scrape_interval: '%1$ds', evaluation_interval: '%1$ds'}".formatted(interval.toSeconds())));
+        config.add(
+                "global",
+                Json.parse("{scrape_interval: '%1$ds', evaluation_interval: '%1$ds'}".formatted(interval.toSeconds())));
         config.add(
                 "rule_files",
                 Json.array(Json.list(config, "rule_files").stream()
                         .map(file -> FILES.resolve(file.getAsString()).toString())
                         .toList()));
         for (var job : Json.objects(config, "scrape_configs")) {
-            job.add("file_sd_configs", new Gson().toJsonTree(List.of(Map.of("files", List.of(targetsFile(job).toString())))));
+            job.add(
+                    "file_sd_configs",
+                    new Gson()
+                            .toJsonTree(List.of(
+                                    Map.of("files", List.of(targetsFile(job).toString())))));
             job.remove("kubernetes_sd_configs");
         }
         int port = FreePorts.pick();
@@ -132,8 +137,8 @@ public final class Prometheus implements AutoCloseable {
     private JsonObject api(String path) {
         var response = get("/api/v1/" + path);
         if (response.statusCode() != 200) {
- throw new AssertionError(path + ": " + response.body());
-}
+            throw new AssertionError(path + ": " + response.body());
+        }
         return Json.object(Json.parse(response.body()), "data");
     }
 

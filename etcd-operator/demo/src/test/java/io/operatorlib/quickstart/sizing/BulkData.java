@@ -4,10 +4,7 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
-import io.operatorlib.quickstart.Await;
-import java.time.Duration;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -34,7 +31,8 @@ record BulkData(Clients clients, int megabytes) {
                     var puts = IntStream.range(batch * KEYS_PER_WRITE, (batch + 1) * KEYS_PER_WRITE)
                             .mapToObj(number -> Op.put(key(number), value(number), PutOption.DEFAULT))
                             .toArray(Op[]::new);
-                    var unused = Clients.retry(() -> member.txn().Then(puts).commit().get(1, TimeUnit.MINUTES));
+                    var unused =
+                            Clients.retry(() -> member.txn().Then(puts).commit().get(1, TimeUnit.MINUTES));
                 }))
                 .get();
         pool.shutdown();
@@ -44,7 +42,8 @@ record BulkData(Clients clients, int megabytes) {
     void check() {
         for (int page = 0; page < KEYS / KEYS_PER_READ; page++) {
             int first = page * KEYS_PER_READ;
-            var range = GetOption.builder().withRange(key(first + KEYS_PER_READ)).build();
+            var range =
+                    GetOption.builder().withRange(key(first + KEYS_PER_READ)).build();
             var entries = clients.read(page, key(first), range);
             for (int at = 0; at < KEYS_PER_READ; at++) {
                 if (at >= entries.size()

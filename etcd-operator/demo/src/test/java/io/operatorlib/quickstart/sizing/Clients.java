@@ -4,24 +4,24 @@ import com.google.gson.JsonObject;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
+import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.options.GetOption;
 import io.kubernetes.client.openapi.models.V1EndpointSlice;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.quickstart.Await;
 import java.io.ByteArrayInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import io.etcd.jetcd.KeyValue;
-import io.etcd.jetcd.options.GetOption;
-import io.operatorlib.quickstart.Await;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /** Connections to the members behind the client Service of the cluster db, with the certificate of its applications. */
@@ -57,7 +57,10 @@ final class Clients {
     List<KeyValue> read(int turn, ByteSequence key, GetOption range) {
         return retry(() -> {
             var members = listAddresses();
-            return connect(members.get(turn % members.size())).get(key, range).get(1, TimeUnit.MINUTES).getKvs();
+            return connect(members.get(turn % members.size()))
+                    .get(key, range)
+                    .get(1, TimeUnit.MINUTES)
+                    .getKvs();
         });
     }
 

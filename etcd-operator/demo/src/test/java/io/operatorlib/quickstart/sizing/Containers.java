@@ -80,7 +80,8 @@ final class Containers {
                 Stream.of("state", "lastState")
                         .map(state -> Json.object(container, state, "terminated"))
                         .filter(end -> Json.number(0, end, "exitCode") != 0)
-                        .filter(end -> !Json.deleting(pod) || Json.text(end, "reason").equals("OOMKilled"))
+                        .filter(end ->
+                                !Json.deleting(pod) || Json.text(end, "reason").equals("OOMKilled"))
                         .filter(end -> !Json.text(end, "message").contains(BEFORE_DNS_NAME))
                         .forEach(end -> addFailure(
                                 Json.text(pod, "metadata", "name") + "/" + Json.text(container, "name") + " " + end));

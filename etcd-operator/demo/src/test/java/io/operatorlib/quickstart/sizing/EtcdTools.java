@@ -41,7 +41,12 @@ record EtcdTools(Site site, Clients clients) {
     private String describe(String what, Duration ours, Duration theirs) {
         double ratio = (double) ours.toMillis() / theirs.toMillis();
         String row = String.format(
-                Locale.ROOT, "| %s | %s | etcd's tools: %s | ratio %.2f |", what, Teller.seconds(ours), Teller.seconds(theirs), ratio);
+                Locale.ROOT,
+                "| %s | %s | etcd's tools: %s | ratio %.2f |",
+                what,
+                Teller.seconds(ours),
+                Teller.seconds(theirs),
+                ratio);
         site.teller.say(row);
         return row;
     }
@@ -66,7 +71,8 @@ record EtcdTools(Site site, Clients clients) {
         site.apply(
                 "EtcdCluster",
                 "copy",
-                "size: 1, version: %s, restoreFrom: {%s, cluster: db}, %s".formatted(site.version, STORE, Site.SETTINGS));
+                "size: 1, version: %s, restoreFrom: {%s, cluster: db}, %s"
+                        .formatted(site.version, STORE, Site.SETTINGS));
         site.await(
                 "the copy is restored",
                 () -> site.describe("EtcdCluster", "copy", "Ready"),
@@ -88,7 +94,9 @@ record EtcdTools(Site site, Clients clients) {
     }
 
     private Duration saveWithEtcdctl(Path files) throws IOException {
-        var etcdctl = Command.of(Programs.etcdctl(), "--endpoints=https://" + clients.listAddresses().get(0))
+        var etcdctl = Command.of(
+                        Programs.etcdctl(),
+                        "--endpoints=https://" + clients.listAddresses().get(0))
                 .with("--cert", Files.write(files.resolve("tls.crt"), clients.readSecret("tls.crt")))
                 .with("--key", Files.write(files.resolve("tls.key"), clients.readSecret("tls.key")))
                 .with("--insecure-skip-tls-verify") // the member's certificate lacks the address of its pod

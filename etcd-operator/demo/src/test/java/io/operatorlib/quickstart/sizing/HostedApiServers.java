@@ -39,7 +39,9 @@ final class HostedApiServers {
     void start() throws IOException {
         var archive = site.folder.resolve("kube-apiserver.tar");
         var program = Programs.kubernetes().resolve("kube-apiserver");
-        Command.of(RealCluster.scripts().resolve("image"), IMAGE, archive, "/kube-apiserver=" + program).run().successful();
+        Command.of(RealCluster.scripts().resolve("image"), IMAGE, archive, "/kube-apiserver=" + program)
+                .run()
+                .successful();
         site.cluster.load(archive);
         site.admin.apply(
                 "{apiVersion: v1, kind: Secret, metadata: {name: tokens}, stringData: {tokens: 'test,admin,1,system:masters'}}");

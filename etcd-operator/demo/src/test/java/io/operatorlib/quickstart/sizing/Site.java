@@ -1,7 +1,6 @@
 package io.operatorlib.quickstart.sizing;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
-import java.nio.charset.StandardCharsets;
 import com.google.common.base.Throwables;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1PersistentVolume;
@@ -18,6 +17,7 @@ import io.operatorlib.quickstart.nodes.RealCluster;
 import io.operatorlib.testing.cluster.process.Folders;
 import io.operatorlib.testing.story.Teller;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,7 +93,8 @@ final class Site {
     }
 
     void startContinuousBackup() throws Exception {
-        String schedule = "schedule: {cron: '0 0 29 2 *', keep: 2, continuous: true}"; // only the uploader takes snapshots
+        String schedule =
+                "schedule: {cron: '0 0 29 2 *', keep: 2, continuous: true}"; // only the uploader takes snapshots
         apply("EtcdBackup", "continuous", "cluster: db, " + ENCRYPTED_STORE + ", " + schedule);
         awaitTrue("EtcdBackup", "continuous", "Continuous");
     }
@@ -116,8 +117,8 @@ final class Site {
         return Json.objects(object, "status", "conditions").stream()
                 .filter(condition -> Json.text(condition, "type").equals(type))
                 .filter(condition -> Json.number(0, condition, "observedGeneration") == generation)
-                .map(found ->
-                        Json.text(found, "status") + " " + Json.text(found, "reason") + ": " + Json.text(found, "message"))
+                .map(found -> Json.text(found, "status") + " " + Json.text(found, "reason") + ": "
+                        + Json.text(found, "message"))
                 .findFirst()
                 .orElse("");
     }

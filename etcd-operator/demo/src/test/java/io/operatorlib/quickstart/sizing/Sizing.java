@@ -53,7 +53,8 @@ public final class Sizing {
 
     /** Takes an empty folder, the megabytes of the database, and the number of members. */
     public static void main(String[] args) throws Exception {
-        Site.run(Path.of(args[0]), site -> new Sizing(site, Integer.parseInt(args[1]), Integer.parseInt(args[2])).run());
+        Site.run(
+                Path.of(args[0]), site -> new Sizing(site, Integer.parseInt(args[1]), Integer.parseInt(args[2])).run());
     }
 
     private void run() throws Exception {
@@ -89,7 +90,8 @@ public final class Sizing {
         var later = writer.awaitWrite();
         measure("restore", () -> restore("back", "backup: once"));
         check(
-                write -> write.clusterId() != later.clusterId() || write.acknowledged().isBefore(requested),
+                write -> write.clusterId() != later.clusterId()
+                        || write.acknowledged().isBefore(requested),
                 write -> write.clusterId() == later.clusterId() && write.sent().isAfter(later.sent()));
     }
 
@@ -164,7 +166,8 @@ public final class Sizing {
         site.await(
                 "all members run " + version,
                 () -> site.describe("EtcdCluster", "db", "Ready"),
-                () -> Json.text(site.get("EtcdCluster", "db"), "status", "version").equals(version));
+                () -> Json.text(site.get("EtcdCluster", "db"), "status", "version")
+                        .equals(version));
         site.awaitAtRest(size);
     }
 
@@ -175,7 +178,8 @@ public final class Sizing {
         operation.run();
         var time = Duration.between(began, Instant.now());
         var pause = writer.measureLongestPause(began);
-        addRow("| %s | %s | %s | %s |".formatted(name, Teller.seconds(time), Teller.seconds(pause), containers.takePeaks()));
+        addRow("| %s | %s | %s | %s |"
+                .formatted(name, Teller.seconds(time), Teller.seconds(pause), containers.takePeaks()));
     }
 
     private void addRow(String row) {
@@ -192,7 +196,12 @@ public final class Sizing {
     private void check(Predicate<Write> kept, Predicate<Write> discarded) throws Exception {
         data.check();
         var writes = writer.listWrites();
-        var stored = clients.read(0, Clients.bytes(WRITTEN), GetOption.builder().isPrefix(true).build()).stream()
+        var stored = clients
+                .read(
+                        0,
+                        Clients.bytes(WRITTEN),
+                        GetOption.builder().isPrefix(true).build())
+                .stream()
                 .map(entry -> entry.getValue().toString())
                 .collect(Collectors.toSet());
         for (var write : writes) {
@@ -202,6 +211,8 @@ public final class Sizing {
             }
         }
         addRow("checked: all keys; %d writes kept, %d discarded as requested, none lost"
-                .formatted(writes.stream().filter(kept).count(), writes.stream().filter(discarded).count()));
+                .formatted(
+                        writes.stream().filter(kept).count(),
+                        writes.stream().filter(discarded).count()));
     }
 }

@@ -72,10 +72,14 @@ public final class Soak {
         }
         var writes = writer.listWrites();
         check(writes, "the cluster");
-        site.teller.step("no alert is pending or firing", UNTIL_ALERTS_END, () -> listAlerts().toString(), () -> {
-            Await.pause(Duration.ofSeconds(10));
-            return listAlerts().isEmpty();
-        });
+        site.teller.step(
+                "no alert is pending or firing",
+                UNTIL_ALERTS_END,
+                () -> listAlerts().toString(),
+                () -> {
+                    Await.pause(Duration.ofSeconds(10));
+                    return listAlerts().isEmpty();
+                });
         site.apply("EtcdRestore", "latest", "cluster: db, backup: continuous, to: {latest: true}");
         site.awaitTrue("EtcdRestore", "latest", "Ready");
         site.awaitAtRest(SIZE);
@@ -84,7 +88,8 @@ public final class Soak {
     }
 
     private String cut(Victim victim, Duration length) throws Exception {
-        Await.until("the node of " + victim + " is known", () -> !findNode(victim).isEmpty());
+        Await.until(
+                "the node of " + victim + " is known", () -> !findNode(victim).isEmpty());
         String node = findNode(victim);
         var began = Instant.now();
         site.cluster.cut(node);
@@ -106,7 +111,8 @@ public final class Soak {
         String leader = Json.text(site.get("EtcdCluster", "db"), "status", "leader");
         String pattern = victim == Victim.LEADER ? leader : "continuous-uploader-.*";
         return site.list(ListQuery.all(BuiltInKinds.of(V1Pod.class)).in(Site.NAMESPACE)).stream()
-                .filter(pod -> !Json.deleting(pod) && Json.text(pod, "metadata", "name").matches(pattern))
+                .filter(pod -> !Json.deleting(pod)
+                        && Json.text(pod, "metadata", "name").matches(pattern))
                 .map(pod -> Json.text(pod, "spec", "nodeName"))
                 .findFirst()
                 .orElse("");

@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.snapshot;
 
-import java.util.Map;
-import io.operatorlib.etcd.internal.snapshot.content.LastLeaves;
 import com.google.common.io.CountingOutputStream;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -9,6 +7,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
 import io.operatorlib.etcd.internal.snapshot.content.KeyTree;
+import io.operatorlib.etcd.internal.snapshot.content.LastLeaves;
 import io.operatorlib.etcd.internal.snapshot.content.PageIndex;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -247,7 +247,7 @@ public final class SaveCommand {
     private Sent upload(EtcdMember member, String key) {
         var digest = new SnapshotDigest();
         var lastLeaves = new LastLeaves(member.status().getHeader().getRevision());
- var index = isPlain() ? new PageIndex() : new PageIndex(lastLeaves::add);
+        var index = isPlain() ? new PageIndex() : new PageIndex(lastLeaves::add);
         try (var upload = store.create(key)) {
             var stored = new CountingOutputStream(upload.asStream());
             var out = encoding.encode(stored); // not closed after a failure, which would write to the failed upload

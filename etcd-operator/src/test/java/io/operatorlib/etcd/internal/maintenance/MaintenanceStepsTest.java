@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.maintenance;
 
-import java.time.ZoneOffset;
 import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +25,7 @@ import io.operatorlib.etcd.internal.cluster.steps.MembershipSteps;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -428,7 +428,11 @@ final class MaintenanceStepsTest {
         cluster.pods.remove("db-a");
         cluster.known().pods.put("db-a", silent);
         assertThat(cluster.steps()).as("it may be hashing").noneMatch(step -> step.startsWith("Remove"));
-        silent.getStatus().getConditions().get(0).status("False").lastTransitionTime(cluster.now.atOffset(ZoneOffset.UTC));
+        silent.getStatus()
+                .getConditions()
+                .get(0)
+                .status("False")
+                .lastTransitionTime(cluster.now.atOffset(ZoneOffset.UTC));
         assertThat(cluster.steps()).as("it may still be hashing").noneMatch(step -> step.startsWith("Remove"));
         cluster.now = cluster.now.plusSeconds(61);
         assertThat(cluster.plan().events())

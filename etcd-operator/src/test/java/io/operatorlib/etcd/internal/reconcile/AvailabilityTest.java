@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import java.util.ArrayList;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +19,7 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.DisruptionBudget;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -155,11 +155,16 @@ final class AvailabilityTest {
         var known = ((ExternalState.Known<Membership>) cluster.membership).value();
         var members = new ArrayList<>(known.members());
         members.set(
-                0, new Membership.Member(members.get(0).id(), "db-a", cluster.url("db-a"), true, true, new Membership.Silent("busy")));
+                0,
+                new Membership.Member(
+                        members.get(0).id(), "db-a", cluster.url("db-a"), true, true, new Membership.Silent("busy")));
         cluster.membership = ExternalState.known(new Membership(known.clusterId(), known.leader(), members));
         pod(cluster, "db-a").getMetadata().putAnnotationsItem(Annotations.JOIN_MEMBERS, "db-a=a,db-b=b,db-c=c");
-        var exit = new V1ContainerState().terminated(new V1ContainerStateTerminated().exitCode(1).message(log));
-        pod(cluster, "db-a").getStatus().addContainerStatusesItem(new V1ContainerStatus().name("etcd").state(exit));
+        var exit = new V1ContainerState()
+                .terminated(new V1ContainerStateTerminated().exitCode(1).message(log));
+        pod(cluster, "db-a")
+                .getStatus()
+                .addContainerStatusesItem(new V1ContainerStatus().name("etcd").state(exit));
 
         assertThat(cluster.steps().toString().contains("Remove[db-a")).isEqualTo(replaced);
     }

@@ -229,8 +229,13 @@ final class OverlappingChangesTest {
         assertThat(cluster.reason("Ready")).isEqualTo("False QuorumLost");
 
         var since = cluster.now.atOffset(ZoneOffset.UTC);
-        cluster.pods.values().forEach(pod -> pod.getStatus().startTime(since).getConditions().get(0).lastTransitionTime(since));
-        assertThat(cluster.reason("Ready")).as("new members exit like that before they join").isNotEqualTo("False QuorumLost");
+        cluster.pods
+                .values()
+                .forEach(pod ->
+                        pod.getStatus().startTime(since).getConditions().get(0).lastTransitionTime(since));
+        assertThat(cluster.reason("Ready"))
+                .as("new members exit like that before they join")
+                .isNotEqualTo("False QuorumLost");
     }
 
     @Test

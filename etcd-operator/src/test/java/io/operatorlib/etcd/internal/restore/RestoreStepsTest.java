@@ -1,13 +1,5 @@
 package io.operatorlib.etcd.internal.restore;
 
-import io.operatorlib.etcd.EtcdException;
-import java.time.Duration;
-import java.time.ZoneOffset;
-import io.kubernetes.client.openapi.models.V1ContainerState;
-import io.kubernetes.client.openapi.models.V1ContainerStateRunning;
-import io.kubernetes.client.openapi.models.V1ContainerStateTerminated;
-import io.kubernetes.client.openapi.models.V1ContainerStatus;
-import io.kubernetes.client.openapi.models.V1PodStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ContainerState;
@@ -83,16 +75,24 @@ final class RestoreStepsTest {
 
     @Test
     void aRecoveryWaitsForAVolumeThatIsStillBeingRead() {
-        cluster.pods.values().forEach(pod -> pod.getStatus().getConditions().get(0).setStatus("False"));
+        cluster.pods
+                .values()
+                .forEach(pod -> pod.getStatus().getConditions().get(0).setStatus("False"));
         cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         request("{'cluster':'db','bestVolume':true}");
         var running = new V1ContainerState().running(new V1ContainerStateRunning());
-        var done = new V1ContainerState().terminated(new V1ContainerStateTerminated().exitCode(0).message("{\"revision\":7}"));
+        var done = new V1ContainerState()
+                .terminated(new V1ContainerStateTerminated().exitCode(0).message("{\"revision\":7}"));
         for (var step : steps()) {
             if (step instanceof Step.Create create && create.object() instanceof V1Pod reader) {
-                String name = reader.getMetadata().creationTimestamp(cluster.now.atOffset(ZoneOffset.UTC)).getName();
-                var status = new V1ContainerStatus().name("fetch-snapshot").state(name.equals("db-a-read") ? done : running);
-                cluster.pods.put(name, ClusterFixture.observed(reader).status(new V1PodStatus().addInitContainerStatusesItem(status)));
+                String name = reader.getMetadata()
+                        .creationTimestamp(cluster.now.atOffset(ZoneOffset.UTC))
+                        .getName();
+                var status =
+                        new V1ContainerStatus().name("fetch-snapshot").state(name.equals("db-a-read") ? done : running);
+                cluster.pods.put(
+                        name,
+                        ClusterFixture.observed(reader).status(new V1PodStatus().addInitContainerStatusesItem(status)));
             }
         }
 

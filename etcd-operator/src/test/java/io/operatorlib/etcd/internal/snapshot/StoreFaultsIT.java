@@ -45,7 +45,8 @@ final class StoreFaultsIT {
             assertThat(job.save("--compression=gzip").verified()).isTrue();
 
             assertThat(job.front.calls)
-                    .filteredOn(call -> call.method().equals("GET") && call.target().contains(".db.gz"))
+                    .filteredOn(
+                            call -> call.method().equals("GET") && call.target().contains(".db.gz"))
                     .hasSize(1);
         }
     }

@@ -1,13 +1,13 @@
 package io.operatorlib.etcd.internal.cluster.pods;
 
-import java.util.Optional;
-import io.kubernetes.client.openapi.models.V1Pod;
-import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Pods;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -61,7 +61,8 @@ public final class JoinFlags {
     private static String readAnnotation(V1Pod pod, String key) {
         return Optional.ofNullable(pod.getMetadata())
                 .map(V1ObjectMeta::getAnnotations)
-                .map(annotations -> annotations.get(key)).orElse("");
+                .map(annotations -> annotations.get(key))
+                .orElse("");
     }
 
     static void addVariables(V1Container etcd) {

@@ -103,8 +103,10 @@ public final class ClusterView {
         var unchecked = templates.target(membership());
         var target = fit.check(unchecked);
         var members = requested()
-                .markLost(new LostMembers(inventory, record(), membership())
-                        .markLost(inventory.members(membership(), target.template())), inventory)
+                .markLost(
+                        new LostMembers(inventory, record(), membership())
+                                .markLost(inventory.members(membership(), target.template())),
+                        inventory)
                 .stream()
                 .filter(member -> !hangs(member))
                 .toList();

@@ -1,9 +1,9 @@
 package io.operatorlib.etcd.internal.cluster.view;
 
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
-import io.operatorlib.etcd.internal.cluster.pods.PodStart;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.pods.PodStart;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +28,8 @@ public record RequestedChanges(
         return members.stream()
                 .map(member -> removable
                                 && member.state() == MemberState.VOTER_SILENT
-                                && replaced.equals(Optional.of(member.name())) && !mayBeHashing(member, inventory)
+                                && replaced.equals(Optional.of(member.name()))
+                                && !mayBeHashing(member, inventory)
                         ? new Member(member.name(), member.id(), MemberState.VOTER_LOST, member.leader())
                         : member)
                 .toList();

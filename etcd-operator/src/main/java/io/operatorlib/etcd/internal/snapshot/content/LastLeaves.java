@@ -23,7 +23,8 @@ public final class LastLeaves {
     private record Leaf(long revision, long offset, ByteBuffer bytes) {}
 
     private final long revisionBefore;
-    private final PriorityQueue<Leaf> kept = new PriorityQueue<>(Comparator.comparingLong(Leaf::revision).reversed());
+    private final PriorityQueue<Leaf> kept =
+            new PriorityQueue<>(Comparator.comparingLong(Leaf::revision).reversed());
     private final ByteBuffer reading = ByteBuffer.allocate(MOST_BYTES / 2).limit(0);
     private int keptBytes;
 
@@ -49,7 +50,8 @@ public final class LastLeaves {
 
     /** The leaves by their offsets in the file. */
     public Map<Long, byte[]> byOffset() {
-        return kept.stream().collect(Collectors.toMap(Leaf::offset, leaf -> leaf.bytes().array()));
+        return kept.stream()
+                .collect(Collectors.toMap(Leaf::offset, leaf -> leaf.bytes().array()));
     }
 
     /** Negative for a leaf of another bucket, and for what only looks like a leaf. */

@@ -1,11 +1,11 @@
 package io.operatorlib.etcd.internal.snapshot.content;
 
-import java.util.function.ObjIntConsumer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Remembers how the pages of a database hang together while its snapshot streams by. It keeps the branches, one page in a

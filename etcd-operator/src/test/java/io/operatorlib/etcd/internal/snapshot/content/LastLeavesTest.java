@@ -54,7 +54,11 @@ final class LastLeavesTest {
     private static void writeLeaf(byte[] file, int number, int pages, long revision) {
         int key = pages * PAGE - 100;
         var leaf = ByteBuffer.wrap(file).position(number * PAGE).putLong(number * PAGE + key, revision);
-        leaf.order(ByteOrder.LITTLE_ENDIAN).putLong(number).putShort((short) Page.LEAF).putShort((short) 1).putInt(pages - 1);
+        leaf.order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(number)
+                .putShort((short) Page.LEAF)
+                .putShort((short) 1)
+                .putInt(pages - 1);
         leaf.putInt(0).putInt(key - Page.HEADER).putInt(17).putInt(0);
     }
 }

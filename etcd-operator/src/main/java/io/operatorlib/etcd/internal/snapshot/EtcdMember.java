@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import com.google.common.collect.Comparators;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.HashKVRequest;
@@ -27,8 +28,10 @@ import java.util.function.Consumer;
 
 /** A member of the cluster that answered, and what it said. */
 public final class EtcdMember implements AutoCloseable {
-    /** A hash of a database of 8 GB takes half a minute. */
-    private static final Duration HASH = Duration.ofMinutes(2);
+    private static final Duration SMALL_HASH = Duration.ofMinutes(2);
+
+    /** A member that had to read its database from disk was measured to hash 60 MB a second. */
+    private static final long LEAST_HASHED_BYTES_PER_SECOND = 15_000_000;
 
     /** A member answers in milliseconds. The program itself takes seconds to start if it gets little of a busy processor. */
     private static final Duration STATUS = Duration.ofSeconds(30);
@@ -148,10 +151,14 @@ public final class EtcdMember implements AutoCloseable {
         }
     }
 
-    private static HashKVResponse hash(Channel asked, long revision, Progress progress) {
-        var left = progress.remaining();
+    /** How long a member may hash a database. etcd goes on when its client gives up, so a short limit would spare it nothing. */
+    static Duration limitHash(long databaseBytes) {
+        return SMALL_HASH.plusSeconds(databaseBytes / LEAST_HASHED_BYTES_PER_SECOND);
+    }
+
+    private HashKVResponse hash(Channel asked, long revision, Progress progress) {
         return MaintenanceGrpc.newBlockingStub(asked)
-                .withDeadlineAfter(left.compareTo(HASH) < 0 ? left : HASH)
+                .withDeadlineAfter(Comparators.min(progress.remaining(), limitHash(status.getDbSize())))
                 .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 

@@ -12,4 +12,10 @@ final class SaveCommandTest {
     void anUnverifiedSnapshotIsKeptIfAnotherMightNotFinish(Duration leftBefore, Duration leftNow, boolean repeats) {
         assertThat(SaveCommand.hasTimeToRepeat(leftBefore, leftNow)).isEqualTo(repeats);
     }
+
+    @ParameterizedTest
+    @CsvSource({"20000, 2", "2000000000, 4", "8200000000, 11"})
+    void aLargerDatabaseGetsMoreTimeForItsHash(long bytes, long minutes) {
+        assertThat(EtcdMember.limitHash(bytes).toMinutes()).isEqualTo(minutes);
+    }
 }

@@ -44,6 +44,9 @@ final class StoreHttp implements AutoCloseable {
     /** How long a store may neither send nor take a byte. */
     private static final Duration SILENCE = Duration.ofSeconds(60);
 
+    /** The same while an S3 server joins the parts of an upload. One that copies them was silent for 43 seconds at 8 GB. */
+    private static final Duration JOINING = Duration.ofMinutes(10);
+
     /** How long an unused connection stays open. It is OkHttp's default. */
     private static final Duration IDLE = Duration.ofMinutes(5);
 
@@ -177,6 +180,9 @@ final class StoreHttp implements AutoCloseable {
 
     private Response send(OkHttpClient.Builder route, Request request) throws IOException {
         var limit = request.method().equals("DELETE") ? CLEAN_UP : remaining.get();
+        if (request.method().equals("POST") && request.url().queryParameter("uploadId") != null) {
+            route.readTimeout(JOINING);
+        }
         // rounded up, because 0 means no limit; the limit includes reading the answer
         return route.callTimeout(Duration.ofMillis(Math.min(limit.toMillis() + 1, Integer.MAX_VALUE)))
                 .build()

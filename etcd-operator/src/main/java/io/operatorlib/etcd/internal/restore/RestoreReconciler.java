@@ -262,7 +262,7 @@ final class RestoreReconciler {
             return reportWait(
                     cluster.failure().reason(),
                     "the member " + restoration.seed() + " has the data, and cannot replace the cluster: "
-                            + cluster.failure().describeCause());
+                            + cluster.failure().message());
         }
         return reportWait(
                 "Restoring",

@@ -29,11 +29,6 @@ record RestoredCluster(
     /** A condition that is false. */
     record Failure(String reason, String message) {
         static final Failure NONE = new Failure("", "");
-
-        /** The message without the name of the failed action, with which the library begins it. */
-        String describeCause() {
-            return message.replaceFirst("^Perform \\S+: ", "");
-        }
     }
 
     static final Selection<DynamicKubernetesObject, RestoredCluster> SELECTION = Selection.of(

@@ -277,10 +277,4 @@ final class RestoreReconcilerTest {
                         .decision("back"))
                 .isEqualTo(BackupNames.hash("back " + stored));
     }
-
-    @Test
-    void theCauseOfAFailureIsShownWithoutTheNameOfTheAction() {
-        var failure = new RestoredCluster.Failure("Authentication", "Perform RestoredMember[bec6]: wrong password");
-        assertThat(failure.describeCause()).isEqualTo("wrong password");
-    }
 }

@@ -247,7 +247,7 @@ public final class SaveCommand {
     private Sent upload(EtcdMember member, String key) {
         var digest = new SnapshotDigest();
         var lastLeaves = new LastLeaves(member.status().getHeader().getRevision());
-        var index = isPlain() ? new PageIndex() : new PageIndex(lastLeaves::add);
+        var index = isPlain() ? new PageIndex() : new PageIndex(lastLeaves);
         try (var upload = store.create(key)) {
             var stored = new CountingOutputStream(upload.asStream());
             var out = encoding.encode(stored); // not closed after a failure, which would write to the failed upload

@@ -34,7 +34,7 @@ public final class LastLeaves {
     }
 
     /** Takes the next page of the file. */
-    public void add(byte[] bytes, int number) {
+    void add(byte[] bytes, int number) {
         var page = new Page(bytes, 0);
         if (page.type() == Page.LEAF && page.number() == number) {
             long size = (page.furtherPages() + 1L) * bytes.length;

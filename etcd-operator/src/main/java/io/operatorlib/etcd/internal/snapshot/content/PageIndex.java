@@ -5,7 +5,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers how the pages of a database hang together while its snapshot streams by. It keeps the branches, one page in a
@@ -29,7 +29,7 @@ public final class PageIndex {
     public static final int BEGINNING = MAGIC_AT + Integer.BYTES;
 
     private final Map<Integer, int[]> branches = new HashMap<>();
-    private final ObjIntConsumer<byte[]> listener;
+    private final @Nullable LastLeaves lastLeaves;
     private byte[] page = new byte[SMALLEST_PAGE];
     private int filled;
     private int number;
@@ -38,12 +38,12 @@ public final class PageIndex {
     private long transaction = -1;
 
     public PageIndex() {
-        this((bytes, place) -> {});
+        this(null);
     }
 
-    /** @param listener gets each page with its number, in an array that the next page overwrites */
-    public PageIndex(ObjIntConsumer<byte[]> listener) {
-        this.listener = listener;
+    /** @param lastLeaves gets each page; null if single pages of the file are cheap to read */
+    public PageIndex(@Nullable LastLeaves lastLeaves) {
+        this.lastLeaves = lastLeaves;
     }
 
     /** Tells whether a file that begins like this is a database of etcd. */
@@ -83,7 +83,9 @@ public final class PageIndex {
         if (read.type() == Page.BRANCH && read.number() == number && read.furtherPages() == 0) {
             addBranch(read);
         }
-        listener.accept(page, number);
+        if (lastLeaves != null) {
+            lastLeaves.add(page, number);
+        }
         number++;
         filled = 0;
     }

@@ -48,6 +48,7 @@ class NamesInPagesTest {
             "reset-then-reuse-values",
             "etcd-cafile",
             "etcd-certfile",
+            "etcd-compaction-interval",
             "etcd-keyfile",
             "field-selector",
             "force-conflicts",

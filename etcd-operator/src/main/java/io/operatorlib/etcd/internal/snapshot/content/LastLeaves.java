@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * that leaf is read from the store.
  */
 public final class LastLeaves {
+    /** A leaf can have four values, each of up to 1.5 MiB by default. */
     private static final int MOST_BYTES = 8 << 20;
 
     /** A key of the bucket {@code key} is a revision, an underscore and a number, and one byte more for a deletion. */
@@ -25,7 +26,7 @@ public final class LastLeaves {
     private final long revisionBefore;
     private final PriorityQueue<Leaf> kept =
             new PriorityQueue<>(Comparator.comparingLong(Leaf::revision).reversed());
-    private final ByteBuffer reading = ByteBuffer.allocate(MOST_BYTES / 2).limit(0);
+    private ByteBuffer reading = ByteBuffer.allocate(0);
     private int keptBytes;
 
     /** @param revisionBefore a revision that the member had shortly before it began the snapshot */
@@ -38,7 +39,11 @@ public final class LastLeaves {
         var page = new Page(bytes, 0);
         if (page.type() == Page.LEAF && page.number() == number) {
             long size = (page.furtherPages() + 1L) * bytes.length;
-            reading.clear().limit(size > 0 && size <= reading.capacity() ? (int) size : 0);
+            int wanted = size > 0 && size <= MOST_BYTES ? (int) size : 0;
+            if (wanted > reading.capacity()) {
+                reading = ByteBuffer.allocate(wanted);
+            }
+            reading.clear().limit(wanted);
         }
         if (reading.hasRemaining() && !reading.put(bytes).hasRemaining()) {
             long revision = readLastRevision();
@@ -58,7 +63,8 @@ public final class LastLeaves {
     private long readLastRevision() {
         var leaf = new Page(reading.array(), 0);
         int last = leaf.count() - 1;
-        if (last < 0 || (leaf.keySize(last) != KEY_BYTES && leaf.keySize(last) != KEY_BYTES + 1)) {
+        boolean fits = last >= 0 && Page.HEADER * (leaf.count() + 1) <= reading.limit();
+        if (!fits || (leaf.keySize(last) != KEY_BYTES && leaf.keySize(last) != KEY_BYTES + 1)) {
             return -1;
         }
         int key = leaf.keyStart(last);

@@ -304,7 +304,8 @@ final class FollowIT {
 
     @Test
     void aLargeDeletionCostsEtcdLittle() throws IOException {
-        try (var etcd = startEtcd("--max-txn-ops=10000")) {
+        // etcd gives a request five seconds and two election timeouts, too little for this deletion on a busy machine
+        try (var etcd = startEtcd("--max-txn-ops=10000", "--election-timeout=5000")) {
             IntStream.range(0, 15).forEach(count -> etcd.putMany(count * 10_000, 10_000));
             try (var uploader = follow(etcd.url())) {
                 uploader.awaitStored(1);

@@ -25,7 +25,6 @@ import io.operatorlib.etcd.internal.cluster.steps.MembershipSteps;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -427,14 +426,6 @@ final class MaintenanceStepsTest {
         var silent = pod(cluster, "db-a");
         cluster.pods.remove("db-a");
         cluster.known().pods.put("db-a", silent);
-        assertThat(cluster.steps()).as("it may be hashing").noneMatch(step -> step.startsWith("Remove"));
-        silent.getStatus()
-                .getConditions()
-                .get(0)
-                .status("False")
-                .lastTransitionTime(cluster.now.atOffset(ZoneOffset.UTC));
-        assertThat(cluster.steps()).as("it may still be hashing").noneMatch(step -> step.startsWith("Remove"));
-        cluster.now = cluster.now.plusSeconds(61);
         assertThat(cluster.plan().events())
                 .map(Plan.Note::message)
                 .contains("removed db-a: its replacement was requested");

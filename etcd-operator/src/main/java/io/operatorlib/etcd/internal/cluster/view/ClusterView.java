@@ -103,10 +103,8 @@ public final class ClusterView {
         var unchecked = templates.target(membership());
         var target = fit.check(unchecked);
         var members = requested()
-                .markLost(
-                        new LostMembers(inventory, record(), membership())
-                                .markLost(inventory.members(membership(), target.template())),
-                        inventory)
+                .markLost(new LostMembers(inventory, record(), membership())
+                        .markLost(inventory.members(membership(), target.template())))
                 .stream()
                 .filter(member -> !hangs(member))
                 .toList();

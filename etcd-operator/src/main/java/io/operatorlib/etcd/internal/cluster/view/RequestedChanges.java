@@ -2,8 +2,6 @@ package io.operatorlib.etcd.internal.cluster.view;
 
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
-import io.operatorlib.etcd.internal.cluster.pods.PodStart;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +19,7 @@ public record RequestedChanges(
     private static final int ENOUGH_VOTERS = 3;
 
     /** The same members. One that is to be replaced and does not answer counts as lost: it leaves before the new one joins. */
-    List<Member> markLost(List<Member> members, MemberInventory inventory) {
+    List<Member> markLost(List<Member> members) {
         // the removal of a lost member waits for no hold, so the defragmentation is checked here
         boolean removable = !busy
                 && members.stream().filter(member -> member.state().voter()).count() >= ENOUGH_VOTERS;
@@ -29,18 +27,8 @@ public record RequestedChanges(
                 .map(member -> removable
                                 && member.state() == MemberState.VOTER_SILENT
                                 && replaced.equals(Optional.of(member.name()))
-                                && !mayBeHashing(member, inventory)
                         ? new Member(member.name(), member.id(), MemberState.VOTER_LOST, member.leader())
                         : member)
                 .toList();
-    }
-
-    /** The request itself starts a comparison of the members, and each is silent while it hashes a large database. */
-    private static boolean mayBeHashing(Member member, MemberInventory inventory) {
-        var pod = inventory.pods().get(member.name());
-        return pod != null
-                && pod.trouble().isEmpty()
-                && !pod.health().nodeAway()
-                && !pod.isUnreadyFor(PodStart.PATIENCE, inventory.now());
     }
 }

@@ -13,8 +13,10 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.quickstart.Await;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -23,6 +25,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import testsupport.Command;
+import testsupport.Programs;
 
 /** Connections to the members behind the client Service of the cluster db, with the certificate of its applications. */
 final class Clients {
@@ -64,6 +68,17 @@ final class Clients {
         });
     }
 
+    /** The command etcdctl, logged in as root. */
+    Command etcdctl() throws IOException {
+        return Command.of(
+                        Programs.etcdctl(),
+                        "--endpoints=https://" + listAddresses().get(0))
+                .with("--cert", Files.write(site.folder.resolve("tls.crt"), readSecret("tls.crt")))
+                .with("--key", Files.write(site.folder.resolve("tls.key"), readSecret("tls.key")))
+                .with("--insecure-skip-tls-verify") // the member's certificate lacks the address of its pod
+                .with("--user=root:" + Site.ROOT_PASSWORD, "--dial-timeout=30s");
+    }
+
     static <T> T retry(Callable<T> request) {
         for (int tries = 1; ; tries++) {
             try {
@@ -77,7 +92,7 @@ final class Clients {
         }
     }
 
-    byte[] readSecret(String key) {
+    private byte[] readSecret(String key) {
         return Base64.getDecoder().decode(Json.text(secret, "data", key));
     }
 

@@ -94,15 +94,8 @@ record EtcdTools(Site site, Clients clients) {
     }
 
     private Duration saveWithEtcdctl(Path files) throws IOException {
-        var etcdctl = Command.of(
-                        Programs.etcdctl(),
-                        "--endpoints=https://" + clients.listAddresses().get(0))
-                .with("--cert", Files.write(files.resolve("tls.crt"), clients.readSecret("tls.crt")))
-                .with("--key", Files.write(files.resolve("tls.key"), clients.readSecret("tls.key")))
-                .with("--insecure-skip-tls-verify") // the member's certificate lacks the address of its pod
-                .with("--user=root:" + Site.ROOT_PASSWORD, "--dial-timeout=30s");
         var snapshot = files.resolve("saved.db");
-        var time = time(etcdctl.with("snapshot", "save", snapshot), curl("--upload-file", snapshot));
+        var time = time(clients.etcdctl().with("snapshot", "save", snapshot), curl("--upload-file", snapshot));
         Files.delete(snapshot);
         return time;
     }

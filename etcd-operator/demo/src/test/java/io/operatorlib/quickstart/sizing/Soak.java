@@ -46,6 +46,12 @@ public final class Soak {
         this.site = site;
         site.apply("EtcdCluster", "db", "size: " + SIZE + ", version: " + site.version + ", " + Site.SETTINGS);
         site.awaitAtRest(SIZE);
+        // kube-apiserver compacts the history, which etcd allows only to the role root
+        new Clients(site)
+                .etcdctl()
+                .with("user", "grant-role", "db-client", "root")
+                .run()
+                .successful();
         site.startContinuousBackup();
         this.prometheus = new Prometheus(site.admin.client(), site.folder, Duration.ofSeconds(30));
         Runtime.getRuntime().addShutdownHook(new Thread(prometheus::close));

@@ -38,8 +38,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Limits.</b> Results are kept in memory, so each cluster is compared once after a start of the operator.
  */
 public final class ComparisonObserver implements ExternalStateSource<ClusterSpec, ClusterStatus, Comparison> {
+    /** The time for a member's hash at the first attempt. It is short, because a member that is cut off holds up changes for so long. */
+    private static final Duration PER_MEMBER = Duration.ofMinutes(2);
+
     /** For one comparison of the largest cluster. */
-    public static final Duration DEADLINE = Hashes.PER_MEMBER.multipliedBy(EtcdCluster.LARGEST_SIZE + 1);
+    public static final Duration DEADLINE = PER_MEMBER.multipliedBy(EtcdCluster.LARGEST_SIZE + 1);
 
     /** Half of the polls that the library runs at a time: the others are left for observing members. */
     private static final int PARALLEL = 4;
@@ -184,7 +187,9 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
         var members = members(seen, voters);
         var suspected = Optional.ofNullable(last.suspected())
                 .filter(hashes -> hashes.byMember().keySet().equals(members.keySet()));
-        var hashes = suspected.map(first -> first.again(members)).orElseGet(() -> Hashes.read(members));
+        // a member that reads 8 GB from its disk needs more than the first attempt allows
+        var limit = last.failures() == 0 ? PER_MEMBER : DEADLINE.dividedBy(members.size() + 1);
+        var hashes = suspected.map(first -> first.again(members, limit)).orElseGet(() -> Hashes.read(members, limit));
         hashes.byMember().forEach((name, hash) -> {
             if (hash.memberId()
                     != Objects.requireNonNull(voters.byName().get(name)).id()) {

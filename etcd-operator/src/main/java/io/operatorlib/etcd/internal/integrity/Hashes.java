@@ -24,11 +24,8 @@ import java.util.stream.Collectors;
  * @param idle whether nothing was written between the two reads
  */
 record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
-    /** Enough for the largest database that etcd supports, from a disk of 70 MB/s. */
-    static final Duration PER_MEMBER = Duration.ofMinutes(2);
-
-    /** @throws EtcdException if a member does not answer, or has compacted the revision */
-    static Hashes read(SortedMap<String, EtcdIntegrity> members) {
+    /** @throws EtcdException if a member does not answer within the limit, or has compacted the revision */
+    static Hashes read(SortedMap<String, EtcdIntegrity> members, Duration limit) {
         var first = revisions(members);
         var second = revisions(members);
         boolean idle = first.equals(second);
@@ -38,7 +35,7 @@ record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
             boolean ahead = Objects.requireNonNull(first.get(member)) > reached;
             return idle || ahead ? revision : Math.min(revision, common);
         });
-        return read(members, second, idle);
+        return read(members, second, idle, limit);
     }
 
     private static long median(Map<String, Long> revisions) {
@@ -46,10 +43,10 @@ record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
     }
 
     /** The same members at the same revisions. */
-    Hashes again(SortedMap<String, EtcdIntegrity> members) {
+    Hashes again(SortedMap<String, EtcdIntegrity> members, Duration limit) {
         var revisions = new TreeMap<String, Long>();
         byMember.forEach((member, hash) -> revisions.put(member, hash.revision()));
-        return read(members, revisions, idle);
+        return read(members, revisions, idle, limit);
     }
 
     private static SortedMap<String, Long> revisions(SortedMap<String, EtcdIntegrity> members) {
@@ -58,10 +55,11 @@ record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
         return revisions;
     }
 
-    private static Hashes read(SortedMap<String, EtcdIntegrity> members, Map<String, Long> revisions, boolean idle) {
+    private static Hashes read(
+            SortedMap<String, EtcdIntegrity> members, Map<String, Long> revisions, boolean idle, Duration limit) {
         var hashes = new TreeMap<String, EtcdIntegrity.Hash>();
-        members.forEach(
-                (name, member) -> hashes.put(name, hash(member, Objects.requireNonNull(revisions.get(name)), idle)));
+        members.forEach((name, member) ->
+                hashes.put(name, hash(member, Objects.requireNonNull(revisions.get(name)), idle, limit)));
         return new Hashes(hashes, idle);
     }
 
@@ -69,14 +67,14 @@ record Hashes(SortedMap<String, EtcdIntegrity.Hash> byMember, boolean idle) {
      * For the revision of a compaction, etcd returns a hash that it has kept since then, unless it was restarted. An idle cluster
      * can stay at that revision for ever, so it is asked for its newest one, which is always computed.
      */
-    private static EtcdIntegrity.Hash hash(EtcdIntegrity member, long revision, boolean idle) {
+    private static EtcdIntegrity.Hash hash(EtcdIntegrity member, long revision, boolean idle, Duration limit) {
         if (idle && member.revision() == revision) {
-            var newest = member.hash(0, PER_MEMBER);
+            var newest = member.hash(0, limit);
             if (newest.revision() == revision) {
                 return newest;
             }
         }
-        return member.hash(revision, PER_MEMBER);
+        return member.hash(revision, limit);
     }
 
     /** Tells whether no compaction has come between the hashes of one revision. */

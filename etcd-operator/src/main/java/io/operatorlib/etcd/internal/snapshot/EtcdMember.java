@@ -152,7 +152,7 @@ public final class EtcdMember implements AutoCloseable {
     }
 
     /** How long a member may hash a database. etcd goes on when its client gives up, so a short limit would spare it nothing. */
-    static Duration limitHash(long databaseBytes) {
+    public static Duration limitHash(long databaseBytes) {
         return SMALL_HASH.plusSeconds(databaseBytes / LEAST_HASHED_BYTES_PER_SECOND);
     }
 

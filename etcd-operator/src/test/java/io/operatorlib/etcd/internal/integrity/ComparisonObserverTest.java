@@ -49,6 +49,7 @@ final class ComparisonObserverTest {
         long compacted = 50;
         boolean keepsHashOfCompaction;
         boolean slow;
+        Duration needed = Duration.ZERO;
         IntSupplier damage = () -> 0;
 
         FakeMember(String peerUrl) {
@@ -64,7 +65,7 @@ final class ComparisonObserverTest {
         @Override
         public Hash hash(long asked, Duration atMost) {
             hashes++;
-            if (slow || asked > revision - lostWrites) {
+            if (slow || needed.compareTo(atMost) > 0 || asked > revision - lostWrites) {
                 throw new EtcdException(EtcdException.Reason.NO_ANSWER, "no answer in time");
             }
             if (asked != 0 && asked < compacted) {
@@ -114,6 +115,13 @@ final class ComparisonObserverTest {
         written = underWrites;
         second().lostWrites = 10;
         findsTheSecondMember();
+    }
+
+    /** The time was measured with a database of 8 GB that was not in memory. */
+    @Test
+    void aMemberThatHashesSlowlyGetsMoreTimeAtTheSecondAttempt() {
+        second().needed = Duration.ofSeconds(132);
+        assertThat(polls(2)).containsExactly(Verdict.INCONCLUSIVE, Verdict.SAME);
     }
 
     /** The others refuse a compaction at a revision that only this member has. */

@@ -16,11 +16,11 @@ import io.grpc.Status;
 import io.operatorlib.etcd.internal.cluster.client.AuthClient;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.snapshot.EtcdAccess;
+import io.operatorlib.etcd.internal.snapshot.EtcdMember;
 import io.operatorlib.etcd.internal.snapshot.EtcdSource;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.net.URI;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,9 +35,6 @@ import java.util.concurrent.ExecutionException;
 
 /** Real etcd. Calls go to one member, until the caller disconnects. */
 final class GrpcSource implements Source {
-    /** A hash of a database of 8 GB takes half a minute. */
-    private static final Duration HASH = Duration.ofMinutes(2);
-
     /** A follower opens a connection to the leader for each question that is under way. */
     private static final int LEASES_AT_ONCE = 16;
 
@@ -175,9 +172,10 @@ final class GrpcSource implements Source {
 
     @Override
     public Source.Proof readHash(long member) {
+        var limit = EtcdMember.limitHash(readStatus().getDbSize());
         var answer = Objects.requireNonNull(available.get(member))
                 .call(channel -> MaintenanceGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(HASH)
+                        .withDeadlineAfter(limit)
                         .hashKV(HashKVRequest.getDefaultInstance()));
         var header = answer.getHeader();
         return new Source.Proof(

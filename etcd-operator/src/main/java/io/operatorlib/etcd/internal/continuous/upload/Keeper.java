@@ -260,6 +260,7 @@ final class Keeper {
         }
         snapshotsOf = clusterId;
         var began = clock.instant();
+        int factor = PAUSE_FACTOR;
         try {
             snapshot.run();
             if (!users.equals(storedUsers)) {
@@ -267,9 +268,13 @@ final class Keeper {
             }
         } catch (SnapshotException e) {
             snapshotFailure = e;
+            if (e.reason() == Reason.EtcdUnreachable && nextPause.equals(FIRST_PAUSE)) {
+                // A restore ends with a restart of its first member, which interrupts the snapshot of a large database.
+                factor = 0;
+            }
             throw e;
         } finally {
-            snapshotPause.startAfter(began, PAUSE_FACTOR, nextPause);
+            snapshotPause.startAfter(began, factor, nextPause);
             calm.start(nextPause.plus(LONGEST_PAUSE));
             nextPause = Comparators.min(nextPause.multipliedBy(2), LONGEST_PAUSE);
         }

@@ -37,6 +37,7 @@ final class UploaderRig implements AutoCloseable {
     final List<String> snapshots = new ArrayList<>();
     Encoding encoding = Encoding.of(Optional.empty(), Optional.empty());
     boolean snapshotsFail;
+    Runnable duringSnapshot = () -> {};
     boolean snapshotsAreVerified = true;
     Uploader uploader;
     private final Path folder;
@@ -75,6 +76,7 @@ final class UploaderRig implements AutoCloseable {
     }
 
     void takeSnapshot() {
+        duringSnapshot.run();
         if (snapshotsFail) {
             throw new SnapshotException(Reason.StoreFull, "no room");
         }

@@ -7,6 +7,7 @@ import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
 import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -352,6 +354,23 @@ final class UploaderTest {
         assertThat(rig.report())
                 .extracting(UploaderReport::reason, UploaderReport::storedRevision, UploaderReport::lagSeconds)
                 .containsExactly("StoreFull", 0L, 100L);
+    }
+
+    @Test
+    void aLongSnapshotThatARestartInterruptsIsRepeatedSoonButOnlyOnce() {
+        var attempts = new AtomicInteger();
+        rig.duringSnapshot = () -> {
+            attempts.incrementAndGet();
+            rig.now = rig.now.plusSeconds(75);
+            throw new SnapshotException(SnapshotException.Reason.EtcdUnreachable, "the member has stopped");
+        };
+        etcd.clusterId = "b2";
+
+        rig.write(20);
+        assertThat(attempts).hasValue(2);
+
+        rig.write(250);
+        assertThat(attempts).hasValue(2);
     }
 
     @Test

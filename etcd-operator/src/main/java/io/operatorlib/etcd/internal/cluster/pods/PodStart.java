@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Pods;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param runningInit the container for which etcd waits; an empty text if there is none
  * @param waitsFor what keeps the pod from being ready, apart from a running etcd; an empty text if nothing does
  * @param steadyAt when a sidecar that has just failed has run for long enough to be trusted; null if there is none
+ * @param restoreStepEndedAt when a step of a restore has last succeeded; null if none has
  */
 public record PodStart(
         boolean etcdPending,
@@ -37,7 +39,8 @@ public record PodStart(
         boolean etcdFailsAtOnce,
         String runningInit,
         String waitsFor,
-        @Nullable Instant steadyAt) {
+        @Nullable Instant steadyAt,
+        @Nullable Instant restoreStepEndedAt) {
     /** A start that takes longer is reported, and no longer awaited if the spec has changed. */
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -71,7 +74,23 @@ public record PodStart(
                 init,
                 unready.map(ready -> pending ? describePending(pod, init) : describeRunning(status, ready))
                         .orElse(""),
-                findSteadyTime(status).orElse(null));
+                findSteadyTime(status).orElse(null),
+                findEndOfRestoreStep(status).orElse(null));
+    }
+
+    /** Tells whether a step of a restore has just ended, so that the kubelet may still be starting the next container. */
+    boolean followsRestoreStep(Instant now) {
+        return restoreStepEndedAt != null && now.isBefore(restoreStepEndedAt.plus(PATIENCE));
+    }
+
+    private static Optional<Instant> findEndOfRestoreStep(V1PodStatus status) {
+        return all(status.getInitContainerStatuses())
+                .filter(init -> InitialData.STEPS.contains(init.getName()))
+                .flatMap(init -> Stream.ofNullable(PodHealth.state(init).getTerminated()))
+                .filter(exit -> exit.getExitCode() == 0)
+                .flatMap(exit -> Stream.ofNullable(exit.getFinishedAt()))
+                .map(OffsetDateTime::toInstant)
+                .max(Comparator.naturalOrder());
     }
 
     private static Optional<Instant> findSteadyTime(V1PodStatus status) {

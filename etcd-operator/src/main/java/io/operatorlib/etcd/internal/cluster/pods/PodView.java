@@ -356,6 +356,7 @@ public record PodView(
                         .filter(text -> !text.isEmpty()
                                 && !terminating()
                                 && !downloads
+                                && !start.followsRestoreStep(now)
                                 && isUnreadyFor(PodStart.PATIENCE, now)));
     }
 

@@ -77,6 +77,8 @@ public final class Corrections {
                 ? Contribution.NONE
                 : Contribution.of(view.requeueAt(pod.changedAt().plus(PodStart.PATIENCE))
                         .and(view.requeueAt(Optional.ofNullable(pod.start().steadyAt())))
+                        .and(view.requeueAt(Optional.ofNullable(pod.start().restoreStepEndedAt())
+                                .map(end -> end.plus(PodStart.PATIENCE))))
                         .and(view.requeueAt(pod.changedAt().plus(HOPELESS))));
         return restart(member).or(() -> updateInPlace(member)).map(timers::with).orElse(timers);
     }

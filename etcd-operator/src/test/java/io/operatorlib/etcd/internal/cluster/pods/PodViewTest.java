@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 /** What is read of a member's pod that has further containers. */
@@ -47,6 +48,20 @@ final class PodViewTest {
         assertThat(pod("", PROXY_FAILS + ",{name: etcd, state: {waiting: {reason: ErrImagePull}}}")
                         .trouble())
                 .contains("ErrImagePull");
+    }
+
+    @Test
+    void afterALongDownloadTheKubeletHasTimeToStartTheNextContainer() {
+        var ended = Instant.parse("2027-01-01T00:10:00Z");
+        var pod = PodView.of(Codec.SHARED.decode(V1Pod.class, Json.parse("""
+                {spec: {nodeName: n}, status: {
+                  conditions: [{type: Ready, status: 'False', lastTransitionTime: '2027-01-01T00:00:00Z'}],
+                  initContainerStatuses: [{name: fetch-snapshot, state: {terminated: {exitCode: 0, finishedAt: '%s'}}}],
+                  containerStatuses: [%s]}}""".formatted(ended, WAITS))));
+
+        assertThat(pod.findObstacle(ended.plusSeconds(1))).isEmpty();
+        assertThat(pod.findObstacle(ended.plus(PodStart.PATIENCE)).orElseThrow())
+                .contains("waits for its image");
     }
 
     @Test

@@ -99,7 +99,7 @@ public final class ReplayCommand {
             if (arguments.find("--owner").isPresent()) {
                 // the continuous backup may be another one in the path
                 var all = list(false);
-                if (findEnd(stored).plus(UNTIL_NEXT_SEGMENT).isBefore(findEnd(all))) {
+                if (findEnd(stored).plus(UNTIL_NEXT_SEGMENT).isBefore(findEnd(all)) || hasLaterSnapshot(all, stored)) {
                     stored = all;
                 }
             }
@@ -114,6 +114,16 @@ public final class ReplayCommand {
             }
             return chooseExact(to, own, false); // a listing also shows the periods of other and of deleted backups
         }
+    }
+
+    /** Tells whether a backup uploads no changes, and another backup has taken a later snapshot of the same etcd cluster. */
+    private static boolean hasLaterSnapshot(StoredChanges all, StoredChanges ofOwner) {
+        var newest = all.listing().snapshots().get(0).manifest();
+        var own = ofOwner.listing().snapshots().get(0).manifest();
+        return newest.verified()
+                && newest.clusterId().equals(own.clusterId())
+                && newest.revision() > own.revision()
+                && findEnd(ofOwner).plus(UNTIL_NEXT_SEGMENT).isBefore(newest.time());
     }
 
     private static Instant findEnd(StoredChanges stored) {

@@ -77,7 +77,8 @@ public record SeedRestore(
     public static Optional<String> problem(RestoreSource source, String version) {
         // not a rule of the CRD, because an upgrade that adds a rule counts as breaking
         if (Boolean.TRUE.equals(source.optional()) && (source.snapshot() != null || source.file() != null)) {
-            return Optional.of("spec.restoreFrom.optional is for the latest state: remove it, or snapshot and file");
+            return Optional.of("spec.restoreFrom.optional is for the latest state: remove it, or snapshot and file."
+                    + " For a snapshot with the changes that follow it, replace optional with to: {latest: true}");
         }
         return source.targetProblem("spec.restoreFrom.")
                 .or(() -> problem("spec.restoreFrom.", source))

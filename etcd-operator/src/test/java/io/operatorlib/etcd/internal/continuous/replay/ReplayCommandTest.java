@@ -231,6 +231,17 @@ final class ReplayCommandTest {
         assertThat(readKeys()).containsExactly("k2");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLatestStateIsALaterSnapshotOfAnotherBackupIfNoChangesLeadThere(boolean wasContinuous) throws IOException {
+        if (wasContinuous) {
+            storeSegment("a-1-3-1000-3000");
+        }
+        storeSnapshot("later", "a", 900, true, "manual");
+
+        assertThat(replay("latest", "--owner=shop/hourly").text("key")).endsWith("later.db");
+    }
+
     @Test
     void theLatestStateHasTheChangesOfAllBackupsInThePath() throws IOException {
         storeSegment("a-1-3-1000-3000");

@@ -107,13 +107,6 @@ final class ParameterCheck {
         new TreeMap<>(parameters)
                 .forEach((name, value) -> findProblem(name, value, parameters)
                         .ifPresent(problem -> refused.add("parameters." + name + " " + problem)));
-        String preferred = Objects.requireNonNullElse(seen.spec().primary(), "");
-        var members = designation.members();
-        if (!preferred.isEmpty()
-                && !members.contains(preferred)
-                && members.size() >= seen.spec().instances()) {
-            refused.add("primary " + preferred + " is no instance: choose one of " + String.join(", ", members));
-        }
         var template = PodTemplate.of(seen.spec());
         seen.owned(V1Pod.class).stream()
                 .flatMap(pod -> unchanged(pod, template).stream())
@@ -135,6 +128,20 @@ final class ParameterCheck {
         }
         boolean all = refused.isEmpty();
         String message = all ? "the whole spec is accepted" : String.join("; ", refused);
-        return Condition.of("SpecAccepted", all, all ? "Accepted" : "Refused", message);
+        return Condition.of(
+                "SpecAccepted",
+                all,
+                all ? "Accepted" : "Refused",
+                message + describeUnknownPrimary(seen.spec(), designation));
+    }
+
+    /** An unknown name is not refused, because a rollout can give the preferred instance another name. */
+    private static String describeUnknownPrimary(ClusterSpec spec, Designation designation) {
+        String preferred = Objects.requireNonNullElse(spec.primary(), "");
+        var members = designation.members();
+        return preferred.isEmpty() || members.contains(preferred) || members.size() < spec.instances()
+                ? ""
+                : "; primary " + preferred + " is no instance, and has no effect: choose one of "
+                        + String.join(", ", members);
     }
 }

@@ -24,15 +24,11 @@ record PodState(
     /** The annotation with the ID of the container that ran the former image. */
     static final String REPLACED = PostgresCluster.GROUP + "/replaced-container";
 
-    /** @param token whether the cluster has a token for its agents */
-    static PodState of(V1Pod pod, PodTemplate desired, boolean token) {
+    static PodState of(V1Pod pod, PodTemplate desired) {
         var meta = Objects.requireNonNull(pod.getMetadata());
         // what an earlier release has created counts as up to date: an update of the operator restarts nothing
         var template = PodTemplate.read(pod).orElse(desired);
         var change = template.changeTo(desired);
-        if (change == Change.IMAGE && token && !InstancePod.hasToken(pod)) {
-            change = Change.POD; // the variables of a pod cannot be changed
-        }
         boolean deleting = meta.getDeletionTimestamp() != null;
         String replaced =
                 meta.getAnnotations() == null ? null : meta.getAnnotations().get(REPLACED);

@@ -89,8 +89,7 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
     static ClusterView view(Observed<ClusterSpec, PostgresStatus> seen) {
         var pods = new TreeMap<String, PodState>();
         var template = PodTemplate.of(seen.spec());
-        boolean token = ClusterResources.token(seen).isPresent();
-        seen.owned(V1Pod.class).forEach(pod -> pods.put(InstancePod.name(pod), PodState.of(pod, template, token)));
+        seen.owned(V1Pod.class).forEach(pod -> pods.put(InstancePod.name(pod), PodState.of(pod, template)));
         var instances = new TreeSet<>(pods.keySet());
         seen.owned(V1PersistentVolumeClaim.class).forEach(claim -> instances.add(InstancePod.name(claim)));
         return new ClusterView(

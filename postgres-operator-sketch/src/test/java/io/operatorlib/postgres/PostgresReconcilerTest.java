@@ -87,12 +87,13 @@ class PostgresReconcilerTest {
     }
 
     @Test
-    void aPreferredPrimaryThatIsNoInstanceIsRefused() {
+    void aPreferredPrimaryThatIsNoInstanceIsAcceptedAndReported() {
         var spec = new ClusterSpec(1, null, null, null, null, null, null, "db-7", null, null);
         var plan = plan(seen(spec).owned(V1ConfigMap.class, List.of(configMap(Designation.first("db-1", Map.of())))));
 
         assertThat(condition(plan, "SpecAccepted").message())
-                .isEqualTo("primary db-7 is no instance: choose one of db-1");
+                .endsWith("primary db-7 is no instance, and has no effect: choose one of db-1");
+        assertThat(condition(plan, "SpecAccepted").reason()).isEqualTo("Accepted");
     }
 
     @Test

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
 
 /**
  * The file with the parameters of users. It changes only when it is this instance's turn, and only to parameters that
@@ -32,15 +31,6 @@ final class ParameterFile {
     /** Tells whether the file has the parameters of the last designation. */
     boolean upToDate() {
         return upToDate;
-    }
-
-    /** The lines about TLS. After a reload PostgreSQL only logs a mistake in them, but it then fails at its next start. */
-    List<String> readTlsSettings() throws IOException {
-        return Files.exists(file)
-                ? Files.readAllLines(file).stream()
-                        .filter(line -> line.startsWith("ssl"))
-                        .toList()
-                : List.of();
     }
 
     /** Why PostgreSQL refuses these parameters; empty if it does not. */

@@ -85,8 +85,10 @@ final class Postgres implements Server {
     private @Nullable Psql psql;
     private String role = Sql.AGENT;
     private boolean roleWorks = true;
-    private List<String> tlsAtStart = List.of();
-    private boolean tlsChanged;
+
+    /** A reload only logs a mistake in the TLS settings, but the next start fails. A restart shows that while other instances serve. */
+    private volatile boolean tlsRefused;
+
     private volatile String startError = "";
     private BooleanSupplier transferNeeded = () -> true;
 
@@ -251,9 +253,14 @@ final class Postgres implements Server {
                             + ": set spec.image to an image with PostgreSQL " + written);
         }
         closeSession();
-        tlsAtStart = parameters.readTlsSettings();
-        tlsChanged = false;
-        process = programs.startServer("postgres -D " + data, scheduler, error -> startError = error);
+        tlsRefused = false;
+        process = programs.startServer("postgres -D " + data, scheduler, this::inspectLog, error -> startError = error);
+    }
+
+    private void inspectLog(String line) {
+        if (line.endsWith("LOG:  SSL configuration was not reloaded")) {
+            tlsRefused = true;
+        }
     }
 
     @Override
@@ -292,7 +299,9 @@ final class Postgres implements Server {
         boolean access = write("pg_hba.conf", ACCESS);
         boolean reset = !designation.synchronous().isEmpty() && resetSynchronousSettings();
         boolean changed = write("operator.conf", text.toString()) || access || others || reset;
-        tlsChanged = others ? !parameters.readTlsSettings().equals(tlsAtStart) : tlsChanged;
+        if (others) {
+            tlsRefused = false;
+        }
         if (changed && running()) {
             programs.run("pg_ctl reload -D " + data);
         }
@@ -356,7 +365,7 @@ final class Postgres implements Server {
             startError = "";
             var state = JsonParser.parseString(answer).getAsJsonObject();
             state.addProperty(
-                    "pendingRestart", tlsChanged || state.get("pendingRestart").getAsBoolean());
+                    "pendingRestart", tlsRefused || state.get("pendingRestart").getAsBoolean());
             return new Gson().fromJson(state, Data.class);
         });
     }

@@ -33,14 +33,16 @@ record Programs(String prefix, Path passwords) {
         return prepare(command).inheritIO().start();
     }
 
-    /** Starts the server. Its log goes to that of this process, and after a failure the last fatal error goes to the consumer. */
-    Process startServer(String command, Scheduler scheduler, Consumer<String> failed) throws IOException {
+    /** Starts the server. Its log goes to that of this process and to {@code logged}. If it fails, {@code failed} gets the last fatal error. */
+    Process startServer(String command, Scheduler scheduler, Consumer<String> logged, Consumer<String> failed)
+            throws IOException {
         var server = prepare(command).redirectErrorStream(true).start();
         scheduler.fork("postgres-log", () -> {
             String fatal = "";
             try (var log = server.inputReader(StandardCharsets.UTF_8)) {
                 for (String line = log.readLine(); line != null; line = log.readLine()) {
                     System.err.println(line);
+                    logged.accept(line);
                     fatal = line.contains(FATAL) ? line.substring(line.indexOf(FATAL)) : fatal;
                 }
                 if (server.waitFor() == 1 && !fatal.isEmpty()) {

@@ -10,14 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 
-/** The agents sign their replies, and those of an earlier release go on without that until their image changes. */
+/** The agents sign their replies, and those of an earlier release go on without that until their pods are replaced. */
 @LargeOnly
 class AgentTokenTest {
     private static final String FORMER_IMAGE = "postgres:" + ModelInstances.WITHOUT_TOKENS;
 
     @ParameterizedTest(name = "on volumes: {0}")
     @ValueSource(booleans = {true, false})
-    void aClusterWithoutTokensGetsThemWithItsNextImageAndLosesNoCommit(boolean volumes) {
+    void aClusterWithoutTokensGetsThemWithItsNextPodsAndLosesNoCommit(boolean volumes) {
         try (var sim = Sim.seeded(1)) {
             var upgraded = new AtomicBoolean();
             var cluster = TestCluster.upgrading(sim, TestCluster.shippedRole(), upgraded::get);
@@ -36,6 +36,10 @@ class AgentTokenTest {
             assertThat(cluster.running()).isEqualTo(before).noneMatch(ModelInstances.Running::signs);
 
             cluster.changeImage("postgres:new");
+            cluster.converges();
+            assertThat(cluster.running()).as("a new image keeps the pods").noneMatch(ModelInstances.Running::signs);
+
+            cluster.changePods("300Mi");
             cluster.converges();
             assertThat(cluster.running()).allMatch(ModelInstances.Running::signs);
             assertThat(cluster.world().lostAtMost()).isZero();

@@ -59,6 +59,17 @@ class RealServerIT extends ServerContract {
     }
 
     @Test
+    void aValidTlsSettingIsOnlyReloaded() throws Exception {
+        var first = primary();
+        var testbed = (RealTestbed) testbed();
+        first.configure(turn("db-1", Map.of("ssl_min_protocol_version", "TLSv1.3")), "");
+
+        assertThat(testbed.ask("db-1", "show ssl_min_protocol_version").orElseThrow())
+                .contains("TLSv1.3");
+        assertThat(first.look().orElseThrow().pendingRestart()).isFalse();
+    }
+
+    @Test
     void aMistakeInTheTlsSettingsNeedsARestartWhoseErrorIsQuoted() throws Exception {
         var first = primary();
         first.configure(turn("db-1", Map.of("ssl", "on")), "");

@@ -256,7 +256,9 @@ public final class ClientJavaKubeApi implements KubeApi {
     }
 
     private ApiWatch watch(ApiRequest request, Access access, Duration deadline) {
-        var watch = new HttpWatch(access.http().newCall(http(request, access)));
+        // Kubernetes 1.37 compresses a streaming list as several gzip members, and OkHttp fails after the first.
+        var uncompressed = http(request, access).newBuilder().header("Accept-Encoding", "identity");
+        var watch = new HttpWatch(access.http().newCall(uncompressed.build()));
         try {
             watch.begin().get(deadline.toNanos(), TimeUnit.NANOSECONDS);
             keepAlive.noteWatch(watch::isOpen);

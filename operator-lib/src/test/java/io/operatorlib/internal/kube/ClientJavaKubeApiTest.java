@@ -10,6 +10,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,12 +18,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,29 @@ class ClientJavaKubeApiTest {
         assertThat(request.uri())
                 .isEqualTo("/prefix/api/v1/namespaces/a%20b/x:y?labelSelector=a%20in%20%28b%2Cc%29%2Cd%3De%26f");
         assertThat(request.authorization()).isEqualTo("Bearer secret");
+    }
+
+    @Test
+    void aWatchGetsAllEventsOfAServerThatWouldCompressEachByItself() throws Exception {
+        var events = List.of("{\"type\":\"ADDED\"}", "{\"type\":\"BOOKMARK\"}");
+        answer = exchange -> {
+            boolean gzip = "gzip".equals(exchange.getRequestHeaders().getFirst("Accept-Encoding"));
+            exchange.getResponseHeaders().add("Content-Encoding", gzip ? "gzip" : "identity");
+            var body = new ByteArrayOutputStream();
+            for (String event : events) {
+                try (var out = gzip ? new GZIPOutputStream(body) : body) {
+                    out.write((event + "\n").getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            exchange.sendResponseHeaders(200, 0);
+            body.writeTo(exchange.getResponseBody());
+        };
+
+        try (var watch = api.watch(get("/x"))) {
+            for (String event : events) {
+                assertThat(watch.next(LONG)).isEqualTo(new ApiWatch.Line(event));
+            }
+        }
     }
 
     @Test

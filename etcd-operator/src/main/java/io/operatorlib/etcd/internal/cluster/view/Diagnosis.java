@@ -139,7 +139,8 @@ public record Diagnosis(Cause cause, String message) {
         return diagnose(
                 Cause.UNREACHABLE,
                 pod.ready()
-                        ? "its pod is ready, but does not answer the operator. Its node "
+                        ? "its pod is ready, but does not answer the operator. That is usual while it hashes a large database."
+                                + " Otherwise its node "
                                 + pod.health().node()
                                 + " may be down, which Kubernetes reports after about a minute. If it is not, check the NetworkPolicies"
                         : "etcd does not answer on the node " + pod.health().node() + ": see kubectl logs " + pod.name()

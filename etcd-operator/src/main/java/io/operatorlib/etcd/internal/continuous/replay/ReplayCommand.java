@@ -116,14 +116,17 @@ public final class ReplayCommand {
         }
     }
 
-    /** Tells whether a backup uploads no changes, and another backup has taken a later snapshot of the same etcd cluster. */
+    /** Tells whether another backup has a snapshot of the same cluster, with writes that the owner has not stored. */
     private static boolean hasLaterSnapshot(StoredChanges all, StoredChanges ofOwner) {
         var newest = all.listing().snapshots().get(0).manifest();
         var own = ofOwner.listing().snapshots().get(0).manifest();
-        return newest.verified()
-                && newest.clusterId().equals(own.clusterId())
-                && newest.revision() > own.revision()
-                && findEnd(ofOwner).plus(UNTIL_NEXT_SEGMENT).isBefore(newest.time());
+        long uploaded = ofOwner.segments().stream()
+                .max(Comparator.comparing(Segment::until))
+                .map(Segment::last)
+                .orElse(0L);
+        boolean sameCluster = newest.clusterId().equals(own.clusterId())
+                || (own.clusterUid() != null && own.clusterUid().equals(newest.clusterUid()));
+        return sameCluster && newest.verified() && newest.revision() > Math.max(own.revision(), uploaded);
     }
 
     private static Instant findEnd(StoredChanges stored) {

@@ -237,7 +237,7 @@ final class ReplayCommandTest {
         if (wasContinuous) {
             storeSegment("a-1-3-1000-3000");
         }
-        storeSnapshot("later", "a", 900, true, "manual");
+        storeSnapshot("later", "a", 4, true, "manual");
 
         assertThat(replay("latest", "--owner=shop/hourly").text("key")).endsWith("later.db");
     }

@@ -216,10 +216,10 @@ public final class Rollout {
         return fields.isEmpty() ? "pods" : String.join(",", fields);
     }
 
-    /** The number of voting members that match the template, without those whose pods cannot run. */
+    /** The number of voting members that match the template. */
     public int updated() {
         return (int) units.stream()
-                .filter(unit -> unit.member().state().voter() && !behind(unit) && !unit.stuck())
+                .filter(unit -> unit.member().state().voter() && !behind(unit))
                 .count();
     }
 

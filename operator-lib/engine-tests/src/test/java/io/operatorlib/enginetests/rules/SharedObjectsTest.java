@@ -53,6 +53,26 @@ class SharedObjectsTest {
         assertThat(apps.reconciled("a")).startsWith("False AlreadyExists");
     }
 
+    @ParameterizedTest
+    @CsvSource({"V0_2, false, True", "V0_2, true, True", "V0_3, false, False AlreadyExists"})
+    void onlyTheNewDefaultsRefuseToShareARetainedChild(Defaults defaults, boolean synced, String second) {
+        apps.start(defaults, controller().reconcile(seen -> {
+            var key = GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta("key")))
+                    .password("key")
+                    .retained();
+            return plan().generate(synced ? key.synced() : key);
+        }));
+        apps.declare("a", "");
+        var stored = apps.cluster.get(V1Secret.class, "key").orElseThrow().getMetadata();
+
+        apps.declare("b", "");
+
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(apps.reconciled("b")).startsWith(second);
+        assertThat(apps.cluster.get(V1Secret.class, "key").orElseThrow().getMetadata())
+                .isEqualTo(stored);
+    }
+
     @Test
     void resourcesShareASecretThatIsNobodysChild() {
         apps.start(seen -> plan().generate(GeneratedSecret.of(new V1Secret().metadata(new V1ObjectMeta().name("key")))

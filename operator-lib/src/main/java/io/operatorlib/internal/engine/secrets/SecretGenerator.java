@@ -364,13 +364,8 @@ public final class SecretGenerator<S, T> {
                     && (isOurs(live) || hasOwnerOfOurKinds(live) || (known.isEmpty() && !missing.isEmpty()))) {
                 throw foreign.get();
             }
-            // resources may share a Secret that is nobody's child, as long as they do not overwrite each other
-            if (isOurs(live)
-                    && Owners.references(live).isEmpty()
-                    && (exclusive
-                            || Owners.include(template, uid)
-                            || (secret.isSynced() && !SecretDocument.matches(live, template)))) {
-                holders.check(target, live, from.meta(), exclusive || Owners.include(template, uid));
+            if (isOurs(live) && Owners.references(live).isEmpty()) {
+                checkHolder(live);
             }
             if (Json.at(live, "metadata", "deletionTimestamp") != null) {
                 throw new StepRefusedException(
@@ -400,6 +395,28 @@ public final class SecretGenerator<S, T> {
                 users().forEach(workload -> checkRename(attempt, target, workload, plan, from));
                 users().forEach(workload -> volumes.check(attempt, target, workload, from));
             }
+        }
+
+        /**
+         * Resources may share a Secret that is nobody's child, as long as they do not overwrite each other. With the rules of 0.2.0,
+         * that includes each retained Secret.
+         */
+        private void checkHolder(JsonObject live) {
+            boolean toleratesSharing =
+                    defaults == Defaults.V0_2 && secret.rotationRequest().isEmpty();
+            boolean alone = Owners.include(template, uid) || (exclusive && !toleratesSharing);
+            if (alone || (secret.isSynced() && !SecretDocument.matches(live, template))) {
+                holders.findOther(target, live, from.meta(), alone || exclusive).ifPresent(holder -> {
+                    throw Owners.taken(target, "and belongs to " + holder);
+                });
+            } else if (exclusive && isHeldByAnother(live)) {
+                warnOnce("several resources share its values, which Defaults.V0_3 refuses. If you intend that, give it"
+                        + " a plain V1ObjectMeta. Otherwise give each resource a Secret with its own name");
+            }
+        }
+
+        private boolean isHeldByAnother(JsonObject live) {
+            return holders.findOther(target, live, from.meta(), exclusive).isPresent();
         }
 
         void tryCreation() {
@@ -473,7 +490,10 @@ public final class SecretGenerator<S, T> {
             boolean onlyRecord = goal.equals(live);
             // the roles may not allow a patch, so it is tried only when a resource takes the Secret over, or with
             // another change
-            if (exclusive && isOurs(live) && (!onlyRecord || (known.isEmpty() && !secret.isRenewable()))) {
+            if (exclusive
+                    && isOurs(live)
+                    && (!onlyRecord || (known.isEmpty() && !secret.isRenewable()))
+                    && !isHeldByAnother(live)) {
                 holders.record(goal, from.meta());
             }
             if (goal.equals(live)) {

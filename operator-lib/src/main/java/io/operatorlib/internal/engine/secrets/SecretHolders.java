@@ -4,16 +4,15 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.write.FieldManagers;
-import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,15 +35,15 @@ record SecretHolders(KindRef primary, ObjectWriter objects) {
     }
 
     /**
-     * Throws {@link StepRefusedException} if the Secret belongs to another resource of any of the operator's kinds.
+     * The kind and name of another resource to which the Secret belongs, among all of the operator's kinds.
      *
      * @param exclusive false for a shared Secret, which the other resource holds only while it plans it
      */
-    void check(ObjectRef target, JsonObject live, Meta resource, boolean exclusive) {
+    Optional<String> findOther(ObjectRef target, JsonObject live, Meta resource, boolean exclusive) {
         List<ChildRecord> records = ChildRecord.of(live);
         String generatedFor = Json.text(live, "metadata", "annotations", EarlierVolumes.GENERATED_FOR);
         if (isRecorded(live, resource) || generatedFor.equals(resource.uid())) {
-            return;
+            return Optional.empty();
         }
         FieldManagers managers = objects.writer().managers();
         for (KindRef kind : managers.kinds()) {
@@ -57,11 +56,13 @@ record SecretHolders(KindRef primary, ObjectWriter objects) {
                             .filter(record -> record.isOf(kind))
                             .map(ChildRecord::resource)
                             .filter(key -> objects.mayExist(kind, key));
-            holders.filter(holder -> exclusive || !managers.ownerless(kind).hasDropped(holder, target))
-                    .findFirst()
-                    .ifPresent(holder -> {
-                        throw Owners.taken(target, "and belongs to " + kind.kind() + " " + holder);
-                    });
+            Optional<ResourceKey> found = holders.filter(
+                            holder -> exclusive || !managers.ownerless(kind).hasDropped(holder, target))
+                    .findFirst();
+            if (found.isPresent()) {
+                return Optional.of(kind.kind() + " " + found.get());
+            }
         }
+        return Optional.empty();
     }
 }

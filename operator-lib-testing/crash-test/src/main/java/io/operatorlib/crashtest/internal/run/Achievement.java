@@ -43,6 +43,10 @@ final class Achievement {
     private final Supervisor supervisor;
     private final ClusterView view;
     private final Traffic traffic;
+
+    /** Whether evidence counts that a working operator can leave too. User actions opt in to that, so existing tests stay green. */
+    private final boolean strict;
+
     private boolean works;
     private String evidence = "";
 
@@ -52,12 +56,12 @@ final class Achievement {
         this.testbed = testbed;
         this.supervisor = supervisor;
         this.view = view;
+        this.strict = scenario.faults().stream().anyMatch(FaultKind::isUserAction);
         // a check may concern only what the operator does before it throws
-        boolean checksCount = scenario.faults().stream().noneMatch(FaultKind::isUserAction);
         this.works = scenario.steps().stream()
                 .anyMatch(step -> !step.deletes()
                         && (!step.waits().isEmpty()
-                                || (checksCount && !step.checks().isEmpty())));
+                                || (!strict && !step.checks().isEmpty())));
     }
 
     /**
@@ -93,7 +97,7 @@ final class Achievement {
                             .reduce((earlier, later) -> later)
                             .orElse("The operator's log has the error, if it has a logging backend.");
         }
-        return onlyAddsFinalizers()
+        return strict && onlyAddsFinalizers()
                 ? "it added a finalizer, but wrote no other object, and not the status that its CRD declares."
                 : "";
     }
@@ -109,7 +113,7 @@ final class Achievement {
         }
         boolean hasPods = written.stream().anyMatch(kind -> kind.matches("deployments|statefulsets|daemonsets|pods"));
         return reportsStatus()
-                || (scenario.faults().stream().noneMatch(FaultKind::isUserAction)
+                || (!strict
                         && findLines(DEFECT).isEmpty()
                         && (hasPods || !findLines(UNREACHABLE).isEmpty()));
     }

@@ -44,6 +44,19 @@ class FalseGreenIT {
     }
 
     @Test
+    void anOperatorThatOnlyAddsAFinalizerIsQuestionedOnlyWithUserActions() throws IOException {
+        Path scenario = Files.writeString(
+                ExampleRun.copy(folder, "tiny/guard.yaml"),
+                "{command: [python3, tiny.py, guard], setup: [crd.yaml], faults: [killed-after], steps: [apply: gadget-1.yaml]}");
+        Path crd = scenario.resolveSibling("crd.yaml");
+        String withStatus = "type: object, properties: {status: {type: object, properties: {phase: {type: string}}}},";
+        Files.writeString(crd, Files.readString(crd).replace("type: object,", withStatus));
+
+        ExampleRun.of(scenario, List.of()).ends(0, "No wrong state");
+        ExampleRun.of(scenario, List.of("--user-actions")).ends(2, "achieved nothing", "added a finalizer");
+    }
+
+    @Test
     void oneSlowReferenceRunHidesNoBug() throws IOException {
         ExampleRun.of(folder, "tiny/slow.yaml", "--only=server-error create configmaps child in step 1")
                 .ends(1, "1. ConfigMap default/child is missing", "omitted:  create configmaps child");

@@ -147,7 +147,8 @@ public record WorkloadProgress(State state, String message, List<String> needs) 
             return underWay(updated + " of " + desired + " pods are updated");
         }
         if (existing > desired) {
-            return underWay("former pods are still running: " + (existing - desired));
+            return underWay("former pods are still running: " + (existing - desired)
+                    + (available < existing ? "; pods that are not available: " + (existing - available) : ""));
         }
         return new WorkloadProgress(
                 available < desired ? State.UNDER_WAY : State.COMPLETE,

@@ -155,6 +155,20 @@ class RolloutTest {
     }
 
     @Test
+    void aNewPodThatDoesNotStartIsCountedBesideTheFormerOne() {
+        try (var shop = Workshop.simulated()) {
+            shop.start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+                var web = Rollout.of(seen, Workshop.deployment(seen, new V1Container().image("typo")));
+                return Plan.of(Status.of("")).apply(web).condition(web.readyCondition());
+            }));
+            shop.declare("a", "");
+            shop.patchStatus(Workshop.DEPLOYMENTS, "a", """
+                    {'observedGeneration':1,'replicas':2,'updatedReplicas':1,'readyReplicas':1,'availableReplicas':1}""");
+            shop.await("the count", () -> shop.said("a", "Ready").contains("pods that are not available: 1"));
+        }
+    }
+
+    @Test
     void longNamesOfJobsAreShortenedAndStayDistinct() {
         assertThat(Stream.of("x", "y")
                         .map(end -> new V1Job().metadata(empty.ownedMeta("a.".repeat(126) + end)))

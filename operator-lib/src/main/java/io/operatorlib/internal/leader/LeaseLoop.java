@@ -260,7 +260,7 @@ public final class LeaseLoop {
     private void cutOff(LeaderThread present) {
         if (!present.term().closed()) {
             LOG.warn(
-                    "leadership lost lease={} term={} now_held_by={}",
+                    "leadership lost lease={} term={} last_seen_holder={}",
                     client,
                     present.term().term(),
                     machine.holder());

@@ -138,7 +138,8 @@ public final class BackupReconciler {
                 ? Optional.of("spec.schedule.suspend is true")
                 : Optional.of("the cluster " + source.name() + " is hibernated").filter(any -> source.hibernated());
         var plan = report(jobs.stream().filter(job -> !job.trial()).toList(), Optional.of(cron))
-                .plan(suspended);
+                .plan(suspended)
+                .and(RebuildCheck.plan(seen, source));
         for (var job : jobs) {
             plan = job.trial() && !job.terminating() ? plan.delete(job.named()) : plan;
         }

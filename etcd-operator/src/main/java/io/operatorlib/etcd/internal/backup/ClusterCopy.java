@@ -13,6 +13,7 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.pods.InheritedSettings;
 import io.operatorlib.etcd.internal.cluster.pods.PlatformIds;
+import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.Map;
 import java.util.Objects;
@@ -69,6 +70,15 @@ record ClusterCopy(
         var gson = new Gson();
         return Optional.ofNullable(gson.fromJson(spec().get("tls"), TlsSpec.class))
                 .or(() -> Optional.ofNullable(TlsSpec.ofLegacy(gson.fromJson(spec().get("legacy"), LEGACY))));
+    }
+
+    /** The field {@code spec.restoreFrom}, without the settings of its pod; empty if it is not set. */
+    Optional<RestoreSource> restoreFrom() {
+        if (!(spec().get("restoreFrom") instanceof JsonObject source)) {
+            return Optional.empty();
+        }
+        source.remove("pod"); // a mistake in its free-form template must not stop a backup
+        return Optional.of(new Gson().fromJson(source, RestoreSource.class));
     }
 
     /** The Secret with the user with which the operator asks the cluster. */

@@ -175,10 +175,7 @@ public record SnapshotAccess(
 
     /** The bucket, a slash, and the prefix. */
     private String path() {
-        String path = store == null || store.path() == null ? "" : store.path().strip();
-        return path.replaceFirst("^(s3|gs|azblob)://", "")
-                .replaceFirst("^/+", "")
-                .replaceFirst("/+$", "");
+        return store == null ? "" : store.plainPath();
     }
 
     /** The URL of the place. */

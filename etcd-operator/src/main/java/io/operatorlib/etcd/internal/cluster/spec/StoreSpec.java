@@ -62,6 +62,16 @@ public record StoreSpec(
         @Description("ARN, ID or alias of the KMS key for S3 server-side encryption.") @MaxLength(2048) @Nullable
         String kmsKeyId) {
 
+    /** The bucket and the prefix, without a scheme and without slashes at the ends. */
+    public String plainPath() {
+        return path == null
+                ? ""
+                : path.strip()
+                        .replaceFirst("^(s3|gs|azblob)://", "")
+                        .replaceFirst("^/+", "")
+                        .replaceFirst("/+$", "");
+    }
+
     /** The types of object stores that the CoreOS operator supported. */
     public enum Type {
         S3,

@@ -1,0 +1,60 @@
+package io.operatorlib.etcd.internal.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1CronJob;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class RebuildCheckTest {
+    private static final String ELSEWHERE = "store: {type: S3, path: 'backups/old'}";
+
+    private static BackupFixture scheduleBeside(String restoreFrom) {
+        return new BackupFixture("{cluster: db, schedule: {cron: '0 0 * * *'}, " + BackupFixture.S3 + "}")
+                .cluster("{size: 3, restoreFrom: {" + restoreFrom + "}}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ELSEWHERE,
+                ELSEWHERE + ", cluster: 'ns/db'",
+                "store: {type: GCS, path: 'backups/etcd'}",
+                "volume: {claimName: backups}"
+            })
+    void aScheduleThatARebuildWouldNotReadWarnsAndGoesOn(String location) {
+        var backup = scheduleBeside("optional: true, " + location);
+
+        assertThat(backup.condition("UsedForRebuild"))
+                .startsWith("False RestoreFromDiffers: this backup writes to backups/etcd in S3");
+        assertThat(backup.created(V1CronJob.class)).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                ELSEWHERE,
+                "optional: true, cluster: production, " + ELSEWHERE,
+                "optional: true, store: {type: S3, path: 's3://backups/etcd/'}",
+                "optional: true, store: {type: OfALaterRelease, path: other}"
+            })
+    void theSameLocationACloneAndASingleRestoreCauseNoWarning(String restoreFrom) {
+        assertThat(scheduleBeside(restoreFrom).condition("UsedForRebuild")).isEqualTo("none");
+    }
+
+    @Test
+    void thePodSettingsOfTheRestoreDoNotMatter() {
+        var backup = scheduleBeside("optional: true, pod: {resources: {limits: {memory: [much]}}}, " + ELSEWHERE);
+
+        assertThat(backup.condition("UsedForRebuild")).contains("would read backups/old in S3");
+    }
+
+    @Test
+    void aSingleSnapshotMayGoElsewhere() {
+        var backup = scheduleBeside("optional: true, " + ELSEWHERE).edited("{cluster: db, " + BackupFixture.S3 + "}");
+
+        assertThat(backup.condition("UsedForRebuild")).isEqualTo("none");
+    }
+}

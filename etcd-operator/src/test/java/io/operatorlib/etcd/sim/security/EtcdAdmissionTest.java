@@ -6,6 +6,7 @@ import static io.operatorlib.etcd.sim.security.EtcdUsersTest.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.CrashSample;
+import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InstallManifestRbac;
@@ -151,6 +152,35 @@ class EtcdAdmissionTest {
             assertThat(cluster.model().auth().isEnabled()).isTrue();
             assertThat(selected(cluster)).hasSize(1);
         }
+    }
+
+    @Test
+    void aRestoreThatNeedsAFormerPasswordAsksForItAndThenGoesOn() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = backedUp(sim);
+            declare(cluster, "EtcdRestore");
+            restoreSays(cluster, "restores the data");
+            List.of(
+                            new EtcdAuth.AddUser("root", "former"),
+                            new EtcdAuth.GrantRole("root", "root"),
+                            new EtcdAuth.Enable(true))
+                    .forEach(change -> cluster.model().auth().change(change, Duration.ZERO));
+
+            restoreSays(cluster, "put the password that root had then into");
+
+            password(cluster, "root", "former");
+            restoreSays(cluster, "the cluster db has the data of");
+        }
+    }
+
+    private static void restoreSays(TestCluster cluster, String text) {
+        cluster.eventually(
+                TestCluster.CONVERGED,
+                text,
+                () -> cluster.kubernetes()
+                        .get(GROUP + "etcdrestores/once")
+                        .toString()
+                        .contains(text));
     }
 
     @Test

@@ -38,7 +38,11 @@ public record RestoredMember(long clusterId, Etcd.Endpoint endpoint) implements 
                     client.clearAlarms(act.endpoint(), context.timeout(Etcd.CHANGE_DEADLINE));
                 }
             } catch (EtcdException e) {
-                throw new ActionRejectedException(e.reason().code(), Objects.toString(e.getMessage(), ""), e);
+                String advice = e.reason() == EtcdException.Reason.AUTHENTICATION
+                        ? ", and the restored data has the users of its time: put the password that root had then into"
+                                + " the Secret in the cluster's spec.userSecret"
+                        : "";
+                throw new ActionRejectedException(e.reason().code(), Objects.toString(e.getMessage(), "") + advice, e);
             }
         }
     }

@@ -138,7 +138,8 @@ public final class SaveCommand {
         }
     }
 
-    static void warn(JsonObject result, String text) {
+    /** Adds a warning to a result, after those that it has. */
+    public static void warn(JsonObject result, String text) {
         result.addProperty(
                 "warning", result.has("warning") ? result.get("warning").getAsString() + "; " + text : text);
     }

@@ -172,9 +172,9 @@ final class RestoreCommand extends ReplaceDataCommand {
                 .findFirst()
                 .orElseThrow(() -> new Failure("there is no snapshot of " + cluster.name()));
         if (listing.laterChanges()) {
-            throw new Failure("the store has changes of a continuous backup. Add --to latest, or --to with a time or a"
-                    + " revision. For the newest snapshot without later changes, add --snapshot "
-                    + newest.text("name"));
+            // scripts of 0.2.0 restore the newest snapshot this way, so it is not refused
+            terminal.tell("warning: the store has changes of a continuous backup, which this restore leaves out."
+                    + " To restore them too, add --to latest, or --to with a time or a revision.");
         }
         var doubt = findDoubt(listing, newest, cluster);
         if (doubt.isPresent()) {

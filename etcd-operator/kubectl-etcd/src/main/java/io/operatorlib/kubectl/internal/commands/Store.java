@@ -39,7 +39,7 @@ record Store(List<Doc> backups) {
 
     /**
      * @param snapshots the newest first
-     * @param laterChanges whether the operator's program refuses the newest snapshot to a restore that names no state
+     * @param laterChanges whether the newest snapshot may lack changes that a continuous backup has stored
      */
     record Listing(List<Doc> snapshots, List<Doc> periods, List<String> warnings, boolean laterChanges) {}
 

@@ -132,11 +132,13 @@ class ContinuousBackupCommandsTest {
     /** The listing of an earlier release has only the periods. */
     @ParameterizedTest
     @ValueSource(strings = {"{laterChanges: true}", "{periods: [{clusterId: c, fromRevision: 7, toRevision: 9}]}"})
-    void aRestoreThatWouldLeaveOutStoredChangesMustNameItsState(String listing) {
+    void aRestoreThatLeavesOutStoredChangesWarnsBeforeItAsks(String listing) {
         host.log = Doc.parse(listing).with("snapshots", List.of(snapshot)).toString();
 
-        assertThat(host.expect(1, "restore db -y")).contains("--to latest", "--snapshot " + FakeHost.SNAPSHOT);
+        assertThat(host.expect(1, "restore db")).containsSubsequence("warning:", "--to latest", "Replaces:");
         assertThat(host.keys("etcdrestores")).isEmpty();
+
+        assertThat(host.expect(0, "restore db -y --dry-run")).contains("warning:", "snapshot: " + FakeHost.SNAPSHOT);
     }
 
     @Test

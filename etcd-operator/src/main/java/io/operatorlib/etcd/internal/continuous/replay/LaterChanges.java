@@ -16,7 +16,10 @@ import java.util.Optional;
  * revision and a backup without a schedule each name one.
  *
  * <p>An optional restore can mean only the latest state, so it replays the changes. Any other restore is refused: Kubernetes drops
- * {@code to: null}, so a target may have been meant. {@code snapshot list} tells the kubectl plugin the result of {@link #exist}.
+ * {@code to: null}, so a target may have been meant.
+ *
+ * <p>Two forms have meant the newest snapshot in earlier releases, so they only warn: a restore of a schedule that has no changes of its
+ * own, and the kubectl plugin's {@code restore}. {@code snapshot list} tells the plugin the result of {@link #exist}.
  */
 public record LaterChanges(Arguments arguments, Progress progress) implements FetchCommand.ChangeRule {
     /** An uploader stores a segment each minute. One that was active so shortly before a snapshot may be about to store the next. */
@@ -36,33 +39,42 @@ public record LaterChanges(Arguments arguments, Progress progress) implements Fe
 
     @Override
     public Optional<JsonObject> apply(SnapshotStore store, Catalog.Listing all, Catalog.Listing candidates) {
-        String snapshotOnly = "For the newest snapshot without later changes, "
-                + (arguments.has("--or-empty") ? "remove optional and " : "") + "set snapshot: "
-                + Catalog.name(candidates.snapshots().get(0).key());
-        StoredChanges stored;
+        boolean ownChanges;
+        boolean anyChanges;
         try {
-            stored = StoredChanges.list(store, arguments.cluster(), arguments.has("--scheduled") ? all : candidates);
+            ownChanges = exist(StoredChanges.list(store, arguments.cluster(), candidates), candidates);
+            anyChanges = ownChanges
+                    || (arguments.has("--scheduled")
+                            && exist(StoredChanges.list(store, arguments.cluster(), all), candidates));
         } catch (SnapshotException e) {
             if (e.reason() != Reason.AccessDenied) {
                 throw e;
             }
-            // a backup of snapshots needs only the permission to list their folder, and an uploader cannot work with
-            // that
-            var result = FetchCommand.run(arguments, progress, (any, listed, own) -> Optional.empty());
-            result.addProperty(
-                    "warning",
-                    "these credentials may not list the changes of a continuous backup, so none were replayed");
-            return Optional.of(result);
+            // snapshots need only the permission to list their own folder
+            return Optional.of(fetchWithWarning(
+                    "these credentials may not list the changes of a continuous backup, so none were replayed"));
         }
-        if (!exist(stored, candidates)) {
+        if (!anyChanges) {
             return Optional.empty();
         }
         if (arguments.has("--or-empty")) {
             return Optional.of(ReplayCommand.run(arguments.with("--to", "latest"), progress));
         }
+        if (!ownChanges) {
+            return Optional.of(fetchWithWarning("the changes of another, continuous backup were not replayed;"
+                    + " a restore with to: {latest: true} includes them"));
+        }
         throw new SnapshotException(
                 Reason.SnapshotAmbiguous,
                 "the store has changes of a continuous backup, and the field to is missing or null."
-                        + " Set to: {latest: true}, a time or a revision. " + snapshotOnly);
+                        + " Set to: {latest: true}, a time or a revision. For the newest snapshot without later changes,"
+                        + " set snapshot: "
+                        + Catalog.name(candidates.snapshots().get(0).key()));
+    }
+
+    private JsonObject fetchWithWarning(String warning) {
+        var result = FetchCommand.run(arguments, progress, (store, all, candidates) -> Optional.empty());
+        result.addProperty("warning", warning);
+        return result;
     }
 }

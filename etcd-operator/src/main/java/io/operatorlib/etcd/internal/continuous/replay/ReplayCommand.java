@@ -9,6 +9,7 @@ import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.FetchCommand;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.Progress;
+import io.operatorlib.etcd.internal.snapshot.SaveCommand;
 import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
 import io.operatorlib.etcd.internal.snapshot.content.ContentException;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
@@ -29,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
@@ -48,6 +50,17 @@ public final class ReplayCommand {
     private static final Duration UNTIL_CHANGE_IS_STORED = Duration.ofSeconds(15);
 
     private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** The failures that another attempt would repeat. In the files of another backup, they must not block the named backup. */
+    private static final Set<Reason> LASTING = Set.of(
+            Reason.AccessDenied,
+            Reason.StoreRefused,
+            Reason.KeyMissing,
+            Reason.Damaged,
+            Reason.NotASnapshot,
+            Reason.NewerVersion,
+            Reason.SnapshotAmbiguous,
+            Reason.TargetUnavailable);
 
     private final Arguments arguments;
     private final Progress progress;
@@ -79,7 +92,8 @@ public final class ReplayCommand {
                 .orElse(from);
         try (var store = target.open(arguments.store(progress))) {
             var command = new ReplayCommand(arguments, progress, store, named);
-            return command.replay(command.choose(arguments.get("--to").strip()), into);
+            String to = arguments.get("--to").strip();
+            return to.equals("latest") ? command.replayLatest(into) : command.replay(command.choose(to), into);
         } catch (IOException | UncheckedIOException e) {
             throw new SnapshotException(
                     Reason.StoreUnavailable,
@@ -92,19 +106,39 @@ public final class ReplayCommand {
         }
     }
 
+    /** Restores the latest state of the path, which another backup than the owner may have stored. */
+    private JsonObject replayLatest(Path into) throws IOException {
+        var stored = list(true);
+        if (arguments.find("--owner").isEmpty()) {
+            return replay(chooseLatest(stored), into);
+        }
+        boolean mayFallBack = true;
+        try {
+            var all = list(false);
+            // an owner without changes stands for the continuous backup beside it
+            mayFallBack = !stored.segments().isEmpty() || all.segments().isEmpty();
+            if (findEnd(stored).plus(UNTIL_NEXT_SEGMENT).isBefore(findEnd(all)) || hasLaterSnapshot(all, stored)) {
+                return replay(chooseLatest(all), into);
+            }
+        } catch (SnapshotException e) {
+            if (!mayFallBack || !LASTING.contains(e.reason())) {
+                throw e;
+            }
+            var result = replay(chooseLatest(stored), into);
+            SaveCommand.warn(
+                    result,
+                    "another backup in this path may have later data, which was left out because of " + e.reason());
+            return result;
+        }
+        return replay(chooseLatest(stored), into);
+    }
+
+    private PointChoice.Point chooseLatest(StoredChanges stored) {
+        return new PointChoice(stored, arguments.list("--own"), source).chooseLatest(namedSnapshot.isPresent());
+    }
+
     private PointChoice.Point choose(String to) {
         var own = arguments.list("--own");
-        if (to.equals("latest")) {
-            var stored = list(true);
-            if (arguments.find("--owner").isPresent()) {
-                // the continuous backup may be another one in the path
-                var all = list(false);
-                if (findEnd(stored).plus(UNTIL_NEXT_SEGMENT).isBefore(findEnd(all)) || hasLaterSnapshot(all, stored)) {
-                    stored = all;
-                }
-            }
-            return new PointChoice(stored, own, source).chooseLatest(namedSnapshot.isPresent());
-        }
         try {
             return chooseExact(to, own, true);
         } catch (SnapshotException e) {

@@ -243,6 +243,35 @@ final class ReplayCommandTest {
     }
 
     @Test
+    void aDamagedSnapshotOfAnotherBackupDoesNotBlockTheLatestStateOfTheNamedOne() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "a", 4, true, "manual");
+        Files.writeString(store.resolve("shop/db/later.db"), "cut");
+
+        var restored = replay("latest", "--owner=shop/hourly");
+
+        assertThat(restored.text("warning")).contains("another backup", "Damaged");
+        assertThat(readKeys()).containsExactly("k2", "k3");
+    }
+
+    @Test
+    void theUploaderOfAnotherClusterDoesNotBlockTheLatestStateOfTheNamedBackup() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "b", 1, true, "neighbour");
+        moveTo("neighbour", storeSegment("b-1-9-3000-900000"));
+
+        var restored = replay("latest", "--owner=shop/hourly", "--own=a");
+
+        assertThat(restored.text("clusterId")).isEqualTo("a");
+        assertThat(readKeys()).containsExactly("k2", "k3");
+    }
+
+    private void moveTo(String backup, Path segment) throws IOException {
+        var folder = Files.createDirectories(store.resolve("shop/db/changes/" + backup));
+        Files.move(segment, folder.resolve(segment.getFileName()));
+    }
+
+    @Test
     void theLatestStateHasTheChangesOfAllBackupsInThePath() throws IOException {
         storeSegment("a-1-3-1000-3000");
         storeSnapshot("later", "a", 1, true, "nightly");
@@ -301,11 +330,14 @@ final class ReplayCommandTest {
     }
 
     @Test
-    void aScheduleNamesNoStateWhileAnotherBackupHasLaterChanges() throws IOException {
+    void theSnapshotOfAScheduleComesWithAWarningIfAnotherBackupHasLaterChanges() throws IOException {
         storeSnapshot("later", "a", 2, true, "nightly");
         storeSegment("a-1-3-1000-3000");
 
-        assertThat(fetch("--owner=shop/nightly", "--scheduled").reason()).isEqualTo("SnapshotAmbiguous");
+        var fetched = fetch("--owner=shop/nightly", "--scheduled");
+        assertThat(fetched.number("revision")).isEqualTo(2);
+        assertThat(fetched.text("warning")).contains("to: {latest: true}");
+        assertThat(fetch("--owner=shop/hourly", "--scheduled").reason()).isEqualTo("SnapshotAmbiguous");
         assertThat(fetch("--owner=shop/nightly").number("revision")).isEqualTo(2);
     }
 
@@ -325,11 +357,7 @@ final class ReplayCommandTest {
     void theLatestStateOfABackupThatHasStoppedHasTheChangesOfItsSuccessor() throws IOException {
         storeSegment("a-1-3-1000-3000");
         storeSnapshot("later", "a", 1, true, "renamed");
-        var moved = storeSegment("a-3-4-3000-900000");
-        Files.move(
-                moved,
-                Files.createDirectories(store.resolve("shop/db/changes/renamed"))
-                        .resolve(moved.getFileName()));
+        moveTo("renamed", storeSegment("a-3-4-3000-900000"));
 
         assertThat(replay("latest", "--owner=shop/hourly").number("revision")).isEqualTo(4);
     }

@@ -61,13 +61,25 @@ final class RecoveryChoice implements SourceChoice {
                 : Optional.empty();
     }
 
+    /** Members whose pods and claims are being deleted can still vote for seconds, after the status has advised a recovery. */
+    private boolean isQuorumEnding() {
+        var voters = target.record().formed();
+        long staying = voters.stream()
+                .filter(name -> target.inventory().keptOnVolume(name)
+                        || target.pod(name).filter(pod -> !pod.terminating()).isPresent())
+                .count();
+        return target.record().hasFormed() && staying < Quorum.of(voters.size());
+    }
+
     @Override
     public Plan<ClusterStatus> plan(
             Function<RestoreSource, RestoringMember> member,
             BiFunction<RestoreSource, String, Plan<ClusterStatus>> begin) {
         var refusal = findRefusal(target, request);
         if (refusal.isPresent()) {
-            return request.refuse(Plan.withoutStatus(), refusal.get());
+            return isQuorumEnding()
+                    ? request.hold("the recovery begins when the members that are being deleted have stopped")
+                    : request.refuse(Plan.withoutStatus(), refusal.get());
         }
         var unread =
                 claims.stream().filter(claim -> pods.reading(claim).isEmpty()).toList();

@@ -104,6 +104,21 @@ final class RestoreStepsTest {
     }
 
     @Test
+    void aRecoveryOutlastsTheQuorumOfMembersThatAreBeingDeletedWithTheirData() {
+        var leaving = List.of("db-b", "db-c");
+        var deleted = ClusterFixture.NOW.plusSeconds(30).atOffset(ZoneOffset.UTC);
+        request("{'cluster':'db','bestVolume':true}");
+        leaving.forEach(name -> cluster.pods.get(name).getMetadata().setDeletionTimestamp(deleted));
+        assertThat(steps().toString()).as("they return on their volumes").contains("ClusterHasQuorum");
+
+        leaving.forEach(name -> cluster.claims.get(name).getMetadata().setDeletionTimestamp(deleted));
+        assertThat(steps().toString()).contains("have stopped").doesNotContain("ClusterHasQuorum", "db-a-read");
+
+        cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
+        assertThat(steps().toString()).contains("db-a-read");
+    }
+
+    @Test
     void aRestoreThatHasEndedIsNotRepeated() {
         request("{'cluster':'db','member':'db-a'}");
         cluster.maps

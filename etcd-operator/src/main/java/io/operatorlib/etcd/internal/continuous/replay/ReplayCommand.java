@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.continuous.replay;
 
+import com.google.common.base.Ascii;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.gson.JsonObject;
@@ -62,6 +63,9 @@ public final class ReplayCommand {
             Reason.SnapshotAmbiguous,
             Reason.TargetUnavailable);
 
+    /** The whole result must fit into a container's termination message. */
+    private static final int LONGEST_CAUSE = 400;
+
     private final Arguments arguments;
     private final Progress progress;
     private final SnapshotStore store;
@@ -100,9 +104,6 @@ public final class ReplayCommand {
                     "the replay failed in " + into.getParent()
                             + ", which needs room for two snapshots and the changes between them: " + e,
                     e);
-        } catch (ContentException e) {
-            throw new SnapshotException(
-                    Reason.NotASnapshot, "the snapshot cannot be replayed: it " + e.getMessage(), e);
         }
     }
 
@@ -112,11 +113,11 @@ public final class ReplayCommand {
         if (arguments.find("--owner").isEmpty()) {
             return replay(chooseLatest(stored), into);
         }
-        boolean mayFallBack = true;
+        // an owner without changes stands for the continuous backup beside it, if there is one
+        boolean mayFallBack = !stored.segments().isEmpty();
         try {
             var all = list(false);
-            // an owner without changes stands for the continuous backup beside it
-            mayFallBack = !stored.segments().isEmpty() || all.segments().isEmpty();
+            mayFallBack |= all.segments().isEmpty();
             if (findEnd(stored).plus(UNTIL_NEXT_SEGMENT).isBefore(findEnd(all)) || hasLaterSnapshot(all, stored)) {
                 return replay(chooseLatest(all), into);
             }
@@ -127,7 +128,8 @@ public final class ReplayCommand {
             var result = replay(chooseLatest(stored), into);
             SaveCommand.warn(
                     result,
-                    "another backup in this path may have later data, which was left out because of " + e.reason());
+                    "another backup in this path may have later data, which was left out: "
+                            + Ascii.truncate(String.valueOf(e.getMessage()), LONGEST_CAUSE, "..."));
             return result;
         }
         return replay(chooseLatest(stored), into);
@@ -278,6 +280,9 @@ public final class ReplayCommand {
                 result.addProperty("verification", replayed.verification());
                 return result;
             }
+        } catch (ContentException e) {
+            throw new SnapshotException(
+                    Reason.NotASnapshot, "the snapshot cannot be replayed: it " + e.getMessage(), e);
         } finally {
             MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
         }

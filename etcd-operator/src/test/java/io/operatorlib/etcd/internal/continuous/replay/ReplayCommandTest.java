@@ -250,7 +250,7 @@ final class ReplayCommandTest {
 
         var restored = replay("latest", "--owner=shop/hourly");
 
-        assertThat(restored.text("warning")).contains("another backup", "Damaged");
+        assertThat(restored.text("warning")).contains("another backup", "later.db has 3 bytes");
         assertThat(readKeys()).containsExactly("k2", "k3");
     }
 

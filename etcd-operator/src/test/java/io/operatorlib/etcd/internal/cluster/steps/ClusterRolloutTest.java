@@ -3,11 +3,15 @@ package io.operatorlib.etcd.internal.cluster.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1ContainerState;
+import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
+import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.operatorlib.ExternalState;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.RefusedEdits;
+import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -139,5 +143,22 @@ final class ClusterRolloutTest {
         cluster.version = ExternalState.known(new ClusterVersion(6, true));
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False Downgrading");
+    }
+
+    @Test
+    void aMemberThatCannotPullItsImageCountsAsUpdated() {
+        var cluster = running().edited(NEW);
+        var pod = ClusterFixture.running(
+                new MemberPod(cluster.seen(), cluster.record(), cluster.view().declared(), ClusterFixture.INITIAL_DATA)
+                        .restored("db-a"));
+        cluster.pods.remove("db-a");
+        cluster.known().pods.put("db-a", pod);
+        pod.getStatus().getConditions().get(0).setStatus("False");
+        var waiting = new V1ContainerState().waiting(new V1ContainerStateWaiting().reason("ImagePullBackOff"));
+        pod.getStatus()
+                .addContainerStatusesItem(new V1ContainerStatus().name("etcd").state(waiting));
+
+        var status = Objects.requireNonNull(cluster.plan().status());
+        assertThat(Objects.requireNonNull(status.rollout()).progress()).isEqualTo("3.7.3: 1/3");
     }
 }

@@ -23,6 +23,7 @@ public enum Defaults {
      *   <li>{@link Plan#prune()} also forgets that a Job has run, and deletes no custom resource.
      *   <li>A resource that was exported and applied again does not use what the original has {@linkplain Plan#remember remembered}.
      *   <li>A generated Secret is {@linkplain GeneratedSecret#synced synced}, and must live as long as the volumes that need it.
+     *   <li>A {@linkplain GeneratedSecret#retained retained} Secret with the metadata of a child belongs to one resource at a time.
      *   <li>A generated CRD without a {@linkplain io.operatorlib.crd.Crd#revision revision} has the revision 1.
      * </ul>
      */

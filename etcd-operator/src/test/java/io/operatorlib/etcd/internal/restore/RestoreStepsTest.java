@@ -108,10 +108,12 @@ final class RestoreStepsTest {
         var leaving = List.of("db-b", "db-c");
         var deleted = ClusterFixture.NOW.plusSeconds(30).atOffset(ZoneOffset.UTC);
         request("{'cluster':'db','bestVolume':true}");
-        leaving.forEach(name -> cluster.pods.get(name).getMetadata().setDeletionTimestamp(deleted));
+        leaving.forEach(name ->
+                Objects.requireNonNull(cluster.pods.get(name)).getMetadata().setDeletionTimestamp(deleted));
         assertThat(steps().toString()).as("they return on their volumes").contains("ClusterHasQuorum");
 
-        leaving.forEach(name -> cluster.claims.get(name).getMetadata().setDeletionTimestamp(deleted));
+        leaving.forEach(name ->
+                Objects.requireNonNull(cluster.claims.get(name)).getMetadata().setDeletionTimestamp(deleted));
         assertThat(steps().toString()).contains("have stopped").doesNotContain("ClusterHasQuorum", "db-a-read");
 
         cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);

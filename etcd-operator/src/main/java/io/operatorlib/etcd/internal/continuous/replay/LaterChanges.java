@@ -61,8 +61,8 @@ public record LaterChanges(Arguments arguments, Progress progress) implements Fe
             return Optional.of(ReplayCommand.run(arguments.with("--to", "latest"), progress));
         }
         if (!ownChanges) {
-            return Optional.of(fetchWithWarning("the changes of another, continuous backup were not replayed;"
-                    + " a restore with to: {latest: true} includes them"));
+            return Optional.of(fetchWithWarning("the changes of another, continuous backup were not replayed"
+                    + " without to: {latest: true}; to get them, undo this restore, or restore to a time before it"));
         }
         throw new SnapshotException(
                 Reason.SnapshotAmbiguous,

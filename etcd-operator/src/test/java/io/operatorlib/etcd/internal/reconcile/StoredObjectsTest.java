@@ -24,6 +24,7 @@ import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.restore.Restoration;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.Restores;
+import io.operatorlib.etcd.legacy.ClusterConversion;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -53,6 +54,9 @@ final class StoredObjectsTest {
     private static final int ROUNDS = 6;
 
     private static final String DURING_UNDO = "0.2.0/restored-and-undone.yaml.gz";
+
+    /** It lacks the Secrets, without which no member can be compared with its template. */
+    private static final String WITHOUT_SECRETS = "0.3.0/restored.yaml.gz";
 
     private final JetcdEtcd unusedEtcd = new JetcdEtcd();
     private final Controller<ClusterSpec, ClusterStatus> clusters = Controllers.clusters(unusedEtcd, IMAGE);
@@ -120,6 +124,20 @@ final class StoredObjectsTest {
                 Json.parse(MemberTemplate.parse(text).json())));
     }
 
+    @Test
+    void clustersThatWereExportedInTheOldVersionConvertBackWhole() throws IOException {
+        var stored = new StoredObjects("0.3.0/upgraded.yaml.gz");
+        var exports =
+                YamlReader.KUBECTL.objects(Files.readString(StoredObjects.FOLDER.resolve("0.3.0/as-v1beta2.yaml")));
+
+        assertThat(exports).hasSize(2).allSatisfy(export -> {
+            JsonObject original =
+                    stored.find("EtcdCluster", Json.key(export).name()).orElseThrow();
+            JsonObject converted = Json.parse(ClusterConversion.CONVERSION.convert(export.toString(), "v1"));
+            assertThat(converted.get("spec")).isEqualTo(original.get("spec"));
+        });
+    }
+
     private static void assertKept(String path, @Nullable JsonElement stored, @Nullable JsonElement read) {
         if (stored instanceof JsonObject object) {
             object.asMap()
@@ -133,15 +151,20 @@ final class StoredObjectsTest {
     }
 
     static Stream<String> filesAtRest() throws IOException {
-        return files().stream().filter(file -> !Path.of(file).equals(Path.of(DURING_UNDO)));
+        return files().stream()
+                .filter(file ->
+                        !List.of(Path.of(DURING_UNDO), Path.of(WITHOUT_SECRETS)).contains(Path.of(file)));
     }
 
     @ParameterizedTest
     @MethodSource("filesAtRest")
     void everyClusterIsTakenOverWithoutARestart(String file) throws IOException {
         var stored = new StoredObjects(file).withCertificates();
-        assertThat(stored.ofKind("EtcdCluster")).isNotEmpty();
-        for (JsonObject cluster : stored.ofKind("EtcdCluster")) {
+        List<JsonObject> running = stored.ofKind("EtcdCluster").stream()
+                .filter(cluster -> !Json.objects(cluster, "status", "members").isEmpty())
+                .toList();
+        assertThat(running).isNotEmpty();
+        for (JsonObject cluster : running) {
             for (int round = 0; round < ROUNDS; round++) {
                 for (Step step : changes(clusters, stored.observeServing(clusters, cluster))) {
                     if (step instanceof Step.Create create && create.object() instanceof V1Secret secret) {
@@ -161,7 +184,7 @@ final class StoredObjectsTest {
             assertThat(readiness(stored, cluster)).matches(atRest);
 
             // nothing holds a restart back: an edit causes one
-            Json.object(cluster, "spec").add("resources", Json.parse("{requests: {cpu: 200m}}"));
+            Json.object(cluster, "spec").add("resources", Json.parse("{requests: {cpu: 321m}}"));
             assertThat(readiness(stored, cluster)).doesNotMatch(atRest);
         }
     }
@@ -185,7 +208,9 @@ final class StoredObjectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"765abb2c/upgraded-and-restored.yaml.gz", "f42bc985/restored-and-undone.yaml.gz"})
+    @ValueSource(
+            strings = {"765abb2c/upgraded-and-restored.yaml.gz", "f42bc985/restored-and-undone.yaml.gz", WITHOUT_SECRETS
+            })
     void finishedRestoresKeepTheirResultsAndAreNotRepeated(String file) throws IOException {
         var stored = new StoredObjects(file).withCertificates();
         var cluster =

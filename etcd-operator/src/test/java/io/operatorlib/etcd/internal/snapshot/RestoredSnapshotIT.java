@@ -212,20 +212,32 @@ final class RestoredSnapshotIT {
     /** The hashes are the first digits of SHA-256 over the keys and values that the original cluster had at these points. */
     @ParameterizedTest
     @CsvSource({
-        "1000, 1000, 1197, 100,",
-        "2026-12-30T02:15:01Z, 1225, 1451, 100, 3f7c4ff537681560",
-        "2026-12-30T02:15:11Z, 1226, 1351, 0, 8a3ef0b0e7593df5",
-        "latest, 1227, 1371, 0, bd09a8cb05f79c7d"
+        "0.2.0, shop/db, 1000, 1000, 1197, 100,",
+        "0.2.0, shop/db, 2026-12-30T02:15:01Z, 1225, 1451, 100, 3f7c4ff537681560",
+        "0.2.0, shop/db, 2026-12-30T02:15:11Z, 1226, 1351, 0, 8a3ef0b0e7593df5",
+        "0.2.0, shop/db, latest, 1227, 1371, 0, bd09a8cb05f79c7d",
+        "0.3.0, fmt5/db, 1000, 1000, 1197, 100,",
+        "0.3.0, fmt5/db, 2027-01-01T06:29:46Z, 1474, 1700, 100, b3f3e0a45a035dad",
+        "0.3.0, fmt5/db, 2027-01-01T06:30:14Z, 1475, 1600, 0, 8fb44f4f3b663cf8",
+        "0.3.0, fmt5/db, 1476, 1476, 1620, 0, 5afb8ab8cc2a7667",
+        "0.3.0, fmt5/db, latest, 1577989057600, 1700, 100, b3f3e0a45a035dad"
     })
     void aContinuousBackupOfAnEarlierReleaseIsReplayedWithItsKeysAndUsers(
-            String target, long revision, int keys, int keysOfShop, @Nullable String hash) throws Exception {
-        String store = unpackStore();
+            String release,
+            String cluster,
+            String target,
+            long revision,
+            int keys,
+            int keysOfShop,
+            @Nullable String hash)
+            throws Exception {
+        String store = unpackStore(release);
         String key = folder.resolve("test-only.key").toString();
         var replayed = Run.snapshot(
                 "replay",
                 "--from",
                 store,
-                "--cluster=shop/db",
+                "--cluster=" + cluster,
                 "--keys",
                 key,
                 "--to",
@@ -235,7 +247,7 @@ final class RestoredSnapshotIT {
         assertThat(replayed.number("provenRevision")).isEqualTo(revision);
 
         try (var server = launchRestored(
-                6, Revisions.at(MONDAY, 0), "--from", store, "--cluster", "shop/db", "--keys", key, "--to", target)) {
+                6, Revisions.at(MONDAY, 0), "--from", store, "--cluster", cluster, "--keys", key, "--to", target)) {
             var entries = server.read("/", "root", "test-only").getKvsList();
             var content = new StringBuilder();
             for (var entry : entries) {
@@ -265,7 +277,7 @@ final class RestoredSnapshotIT {
         Path file = folder.resolve("fetched.db");
         var fetched = Run.snapshot(
                 "fetch",
-                "--from=" + unpackStore() + "/shop/db/" + name,
+                "--from=" + unpackStore("0.2.0") + "/shop/db/" + name,
                 "--keys=" + folder.resolve("test-only.key"),
                 "--into=" + file);
 
@@ -276,10 +288,10 @@ final class RestoredSnapshotIT {
                 .contains("\"revision\":" + revision + ",");
     }
 
-    /** Unpacks the store that 0.2.0 has written, and its key. Returns the URL of the store. */
-    private String unpackStore() throws IOException {
-        try (var zip = new ZipInputStream(
-                Files.newInputStream(Checkout.file("etcd-operator/src/test/resources/snapshots/0.2.0/store.zip")))) {
+    /** Unpacks the store that a release has written, and its key. Returns the URL of the store. */
+    private String unpackStore(String release) throws IOException {
+        try (var zip = new ZipInputStream(Files.newInputStream(
+                Checkout.file("etcd-operator/src/test/resources/snapshots/" + release + "/store.zip")))) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = folder.resolve(entry.getName());
                 Files.createDirectories(file.getParent());

@@ -40,6 +40,13 @@ from_conda() { # from_conda FOLDER "PROGRAM..." PACKAGE=VERSION...
   done
 }
 
+# Runs `go build`. All programs have the same options, so that they share their compiled packages. Without debug information,
+# and with fewer garbage collections, the compiler needs less time.
+go_build() { # go_build ARGUMENT...
+  CGO_ENABLED=0 GOGC=${GOGC:-400} GOMEMLIMIT=${GOMEMLIMIT:-3GiB} \
+    go build -gcflags=all=-dwarf=false -ldflags '-s -w' -trimpath -buildvcs=false "$@"
+}
+
 # Runs apt-get or apt-cache on the machine's own sources, with lists and caches in $work. So it needs no root.
 debian() { # debian get|cache ARGUMENT...
   "apt-$1" -qq -o Dir::State="$work/state" -o Dir::State::status=/var/lib/dpkg/status -o Dir::Cache="$work/cache" \

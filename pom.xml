@@ -106,7 +106,7 @@
     <test.memory>-XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=256m</test.memory>
     <!-- what tests print goes to target/surefire-reports/*-output.txt -->
     <test.quiet>true</test.quiet>
-    <test.excluded>large-only &amp; !short-case</test.excluded>
+    <test.excluded>(large-only | slow) &amp; !short-case</test.excluded>
     <!-- for each test without a @Timeout: see testsupport.Deadlines -->
     <operatorlib.tests.deadlineSeconds>600</operatorlib.tests.deadlineSeconds>
 
@@ -343,7 +343,7 @@
         <image.architecture>arm64</image.architecture>
       </properties>
     </profile>
-    <!-- Tests that -Dtest selects print to the console, and run even if they are @LargeOnly. -->
+    <!-- Tests that -Dtest selects print to the console, and run even if they are @LargeOnly or @Slow. -->
     <profile>
       <id>selected-tests</id>
       <activation>
@@ -438,7 +438,29 @@
       </build>
     </profile>
 
-    <!-- Of the classes named *Test, runs only the long simulations, and the large samples of seeds and crash points. -->
+    <!-- Of the classes named *Test, runs only the simulations that the gate adds to mvn verify, with small samples. -->
+    <profile>
+      <id>simulations</id>
+      <properties>
+        <test.excluded>short-case | slow</test.excluded>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <groups>large-only</groups>
+                <reportNameSuffix>simulations</reportNameSuffix>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
+    <!-- Of the classes named *Test, runs only the slow simulations, and the large samples of seeds and crash points. -->
     <profile>
       <id>large</id>
       <properties>
@@ -451,7 +473,7 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration>
-                <groups>sampled &amp; !short-case</groups>
+                <groups>(sampled | slow) &amp; !short-case</groups>
                 <reportNameSuffix>large</reportNameSuffix>
                 <systemPropertyVariables>
                   <operatorlib.samples.large>true</operatorlib.samples.large>

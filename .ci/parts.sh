@@ -14,7 +14,8 @@ delete_old_reports() {
   delete_in_modules target/deadline-reports
   delete_in_modules 'target/failsafe-reports/failsafe-summary*.xml'
   ! is_selected checks || delete_in_modules 'target/surefire-reports/*Test.xml'
-  ! is_selected simulations || delete_in_modules 'target/surefire-reports/*-large*'
+  ! is_selected simulations || delete_in_modules 'target/surefire-reports/*Test-large*'
+  ! is_selected simulations || delete_in_modules 'target/surefire-reports/*Test-simulations*'
   ! is_selected comparison || delete_in_modules "target/failsafe-reports/*.$COMPARISON.xml"
   ! is_selected integration || delete_in_modules 'target/failsafe-reports/*IT.xml'
   ! is_selected integration || delete_in_modules 'target/failsafe-reports/*Test.xml'
@@ -41,7 +42,9 @@ build_and_test() { # build_and_test LOG_NAME MAVEN_OPTION...
   return 1
 }
 
-run_programs() { tools/test-programs; }
+by_level() { if [ "$level" = gate ]; then echo "$1"; else echo "$2"; fi; } # by_level IN_THE_GATE IN_THE_SLOW_TESTS
+
+run_programs() { nice tools/test-programs "$(by_level --gate --all)"; }
 
 run_scripts() { tools/check-scripts; }
 
@@ -54,8 +57,8 @@ run_verify() { build_and_test verify; }
 run_build() { mvn -B -ntp -Dfast -DskipTests package; }
 
 run_comparison() {
-  local options=("${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison)
-  ! $quick || options+=(-Dcompatibility.programs.every=3) # all programs take over two minutes
+  local options=("${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison -DexcludedGroups=slow)
+  ! $quick || options+=(-Dcompatibility.programs.every=6) # the gate takes every second one, for some minutes
   # --recompile judges classes as the build did, and so finds them all up to date
   tools/test --recompile "$COMPARISON" "${options[@]}"
 }
@@ -66,13 +69,13 @@ run_site() { nice tools/site build --compiled; }
 # Simulations only compute, so more than two at once in a JVM would only compete for the processor's caches.
 run_simulations() {
   local pool=-Djunit.jupiter.execution.parallel.config.fixed
-  run_tests 19 simulations -T2 -Plarge -Doperatorlib.sim.stuckSeconds=300 -Doperatorlib.tests.deadlineSeconds=1800 \
-    $pool.parallelism=2 $pool.max-pool-size=2 compile surefire:test
+  run_tests 19 simulations -T2 "$(by_level -Psimulations -Plarge)" -Doperatorlib.sim.stuckSeconds=300 \
+    -Doperatorlib.tests.deadlineSeconds=1800 $pool.parallelism=2 $pool.max-pool-size=2 compile surefire:test
 }
 
-run_integration() { run_tests 0 integration -T2 -Pintegration -DskipTests verify; }
+run_integration() { run_tests 0 integration -T2 -Pintegration "$(by_level -DexcludedGroups -Dgroups)=slow" -DskipTests verify; }
 
-run_e2e() { run_tests 0 e2e -T1 -Pe2e -DskipTests verify; }
+run_e2e() { run_tests 0 e2e -T1 -Pe2e "$(by_level -DexcludedGroups -Dgroups)=slow" -DskipTests verify; }
 
 run_image() {
   local archive=etcd-operator/target/etcd-operator-image.tar

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # it shares variables with .ci/run
-# Decides which tests .ci/run runs: all, those of the gate, the extended ones, those of some areas, or the quick ones.
+# Decides in which classes .ci/run looks for tests: in all, in those of some areas, or in the quick ones.
 
 # The sources of the tests that any change can break: pages, recorded names, and rules for the code.
 REPOSITORY_CHECKS='/(repository|compatibility/gate|architecture)/[A-Za-z]*Test\.java$'
@@ -19,16 +19,6 @@ list_modules_of() { # list_modules_of "AREA..."
       docs) echo docs ;;
     esac
   done | sort -u
-}
-
-list_parts() { # list_parts "AREA...": without an area, all parts
-  local areas=${1:-etcd library kit docs}
-  printf ' scripts format verify'
-  [[ ! $areas =~ etcd|library|kit ]] || printf ' comparison'
-  printf ' simulations'
-  [[ $areas != *docs* ]] || printf ' site'
-  printf ' integration e2e'
-  [[ $areas != *etcd* ]] || printf ' image'
 }
 
 list_files_since() { git diff --name-only --no-renames "$1" -- && git ls-files --others --exclude-standard; }
@@ -83,51 +73,23 @@ select_quick_tests() { # select_quick_tests CHANGED_FILES
   keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS"; list_changed_tests "$1")"
 }
 
-list_extended_names() { tr -d '\r' < .ci/extended.txt | sed 's/#.*//' | awk 'NF {print $1}'; }
-
-list_extended_sources() {
-  local sources name found
-  sources=$(list_test_sources)
-  for name in $(list_extended_names); do
-    found=$(grep -F "/${name//.//}.java" <<< "$sources" || true)
-    if [ "$(wc -w <<< "$found")" -ne 1 ]; then
-      echo ".ci/extended.txt: $name must name one test class. Correct the name, or add the end of its package." >&2
-      return 2
-    fi
-    echo "$found"
-  done
-}
-
-# Of a class named *Test, verify still runs the short cases and small samples, if it has any. TestReports reads the suffix.
-leave_out_extended() { # leave_out_extended SOURCES
-  sed 's/Test\.java$/&#simulations/' <<< "$1" > "$logs/left-out.txt"
-}
-
-select_tests() { # select_tests "AREA..." SCOPE: the scope is gate or extended; without it and without an area, all tests
-  local extended
-  extended=$(list_extended_sources)
+select_tests() { # select_tests "AREA...": without an area, all classes
   : > "$logs/left-out.txt"
   if [ -n "$1" ]; then
     projects=$(list_modules_of "$1" | paste -sd, -)
-    keep_only "$(list_test_sources | grep -E "$REPOSITORY_CHECKS|^(${projects//,/|})/src/")"
-  elif [ "$2" = extended ]; then
-    keep_only "$extended"
-  elif [ "$2" = gate ]; then
-    leave_out_extended "$extended"
+    keep_only "$(list_test_sources | grep -E "^(${projects//,/|})/src/")"
   fi
   {
     echo '**/*$*' # the default of Surefire and Failsafe: nested classes
-    sed 's/#simulations$//' "$logs/left-out.txt" | to_class_patterns
+    to_class_patterns < "$logs/left-out.txt"
     ! is_selected comparison || echo "**/$COMPARISON.java"
   } > "$logs/excludes.txt"
 }
 
-name_extended_tests() { echo "== left to .ci/run extended: $(list_extended_names | xargs)"; }
-
 name_changed_slow_tests() { # name_changed_slow_tests CHANGED_FILES
   local source names=''
   for source in $(list_changed_tests "$1" | grep -v "/$COMPARISON.java"); do
-    if ! is_abstract "$source" && { [ "$(find_tier "$source")" != unit ] || grep -q '^ *@LargeOnly' "$source"; }; then
+    if ! is_abstract "$source" && { [ "$(find_tier "$source")" != unit ] || grep -qE '^ *@(LargeOnly|Slow)' "$source"; }; then
       names+=" $(basename "$source" .java)"
     fi
   done

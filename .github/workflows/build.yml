@@ -16,7 +16,7 @@ jobs:
         java: ["17", "21", "25"]
     uses: ./.github/workflows/debian.yml
     with:
-      command: .ci/run all
+      command: ${{ github.event_name == 'pull_request' && '.ci/run' || '.ci/run all' }}
       name: jdk-${{ matrix.java }}
       java: ${{ matrix.java }}
   scripts:

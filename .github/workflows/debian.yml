@@ -16,7 +16,7 @@ on:
         default: "17"
       minutes:
         type: number
-        # with an empty cache, the gate first builds Kubernetes, etcd and the earlier releases
+        # with an empty cache, .ci/run all first builds Kubernetes, etcd and the earlier releases
         default: 180
       result:
         description: A folder to upload if the script succeeds
@@ -71,12 +71,23 @@ jobs:
           init-shell: none
       - uses: actions/cache@v5
         with:
-          path: |
-            /root/.m2/repository
-            /var/cache/operatorlib
-          key: debian-${{ inputs.name }}-${{ hashFiles('tools/*-binaries', 'tools/conda-program', 'tools/*-server', 'tools/compatibility/*release*') }}-${{ hashFiles('**/pom.xml') }}
-          # a changed POM must not cause another build of Kubernetes
-          restore-keys: debian-${{ inputs.name }}-${{ hashFiles('tools/*-binaries', 'tools/conda-program', 'tools/*-server', 'tools/compatibility/*release*') }}-
+          path: /root/.m2/repository
+          key: maven-${{ inputs.name }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ inputs.name }}-
+      # All jobs share one cache of programs. A saved cache cannot grow, so main saves it with all of them.
+      - id: programs
+        uses: actions/cache/restore@v5
+        with:
+          path: /var/cache/operatorlib
+          key: programs-${{ hashFiles('tools/*-binaries', 'tools/*-program*', 'tools/*-server', 'tools/compatibility/*release*') }}
+      - id: fetch
+        if: steps.programs.outputs.cache-hit != 'true' && github.ref == 'refs/heads/main'
+        run: tools/test-programs --all
+      - if: steps.fetch.outcome == 'success'
+        uses: actions/cache/save@v5
+        with:
+          path: /var/cache/operatorlib
+          key: ${{ steps.programs.outputs.cache-primary-key }}
       - name: ${{ inputs.command }}
         run: |
           read -ra command <<< "$COMMAND"

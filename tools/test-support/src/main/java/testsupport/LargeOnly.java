@@ -8,10 +8,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks simulations that are too long for {@code mvn verify}. CI runs them once, with the large {@link Samples}. They also run
+ * Marks simulations that are too long for {@code mvn verify}. The gate runs them, with the small {@link Samples}. They also run
  * when {@code -Dtest} selects them. On a class, it applies to all tests except each {@link ShortCase}.
  */
-@Sampled
 @Tag("large-only")
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

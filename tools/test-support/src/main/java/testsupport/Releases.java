@@ -62,6 +62,12 @@ public final class Releases {
         return all.get(all.size() - 1);
     }
 
+    /** The releases before the last. Only {@link Slow} tests may use their checkouts, so that the gate need not build them. */
+    public static List<Release> earlier() {
+        List<Release> all = all();
+        return all.subList(0, all.size() - 1);
+    }
+
     /** The release with this short name. */
     public static Release named(String name) {
         return all().stream()

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Marks tests whose size depends on {@link Samples}. CI runs them a second time, with the large samples. */
+/** Marks tests whose size depends on {@link Samples}. The slow tests run them a second time, with the large samples. */
 @Tag("sampled")
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

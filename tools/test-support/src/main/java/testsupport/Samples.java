@@ -6,8 +6,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The sizes of samples of seeds, crash points and generated inputs. {@code mvn verify} takes the small size, and the
- * profile {@code large} the large one. Mark each test class that asks for a size with {@link Sampled}.
+ * The sizes of samples of seeds, crash points and generated inputs. The gate takes the small size, and the
+ * profile {@code large} the large one. Mark each test that asks for a size with {@link Sampled}.
  */
 public final class Samples {
     /** Whether the large samples run. */

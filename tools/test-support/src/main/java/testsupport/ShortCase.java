@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks the test of a {@link LargeOnly} class that covers the class's subject in {@code mvn verify}. The profile {@code large} does
- * not run it again, so it must take no size from {@link Samples}.
+ * Marks the test of a {@link LargeOnly} or {@link Slow} class that covers the class's subject in {@code mvn verify}. No other tier
+ * runs it again, so it must take no size from {@link Samples}.
  */
 @Tag("short-case")
 @Retention(RetentionPolicy.RUNTIME)

@@ -33,8 +33,10 @@ public final class TestReports {
 
     private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?(abstract class|interface) ");
     private static final Pattern USES_SAMPLES =
-            Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(|(?m)^ *@(Sampled|LargeOnly)$");
-    private static final Pattern LARGE_ONLY_CLASS = Pattern.compile("(?m)^@LargeOnly$");
+            Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(|(?m)^ *@Sampled$");
+    private static final Pattern MARKED_CLASS = Pattern.compile("(?m)^@(LargeOnly|Slow)$");
+    private static final Pattern LARGE_ONLY = Pattern.compile("(?m)^ *@LargeOnly$");
+    private static final Pattern SLOW = Pattern.compile("(?m)^ *@Slow$");
 
     private static final int SLOWEST = 20;
 
@@ -43,36 +45,35 @@ public final class TestReports {
 
     /** The parts of {@code .ci/run} that run tests. */
     enum Part {
-        VERIFY("surefire", ""),
-        SIMULATIONS("surefire", "-large"),
-        INTEGRATION("failsafe", ""),
-        E2E("failsafe", "");
-
-        private final String report;
-
-        Part(String plugin, String suffix) {
-            report = "target/" + plugin + "-reports/TEST-%s" + suffix + ".xml";
-        }
+        VERIFY,
+        SIMULATIONS,
+        INTEGRATION,
+        E2E;
 
         String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
+    /** The two levels of {@code .ci/run}. */
+    enum Level {
+        GATE,
+        SLOW
+    }
+
     private record Timing(double seconds, Part part, String name) {}
 
     private final Path root;
+    private final Level level;
     private final List<Part> parts;
     private final List<Path> leftOut;
     private final List<String> problems = new ArrayList<>();
     private final List<Timing> timings = new ArrayList<>();
     private int passed;
 
-    /**
-     * @param leftOut the source files of the classes that were not meant to run, from the root. With {@code #simulations} after the
-     *     name, only the large samples of the class were left out.
-     */
-    TestReports(Path root, List<Part> parts, List<String> leftOut) {
+    /** @param leftOut the source files of the classes that were not meant to run, from the root */
+    TestReports(Path root, Level level, List<Part> parts, List<String> leftOut) {
+        this.level = level;
         this.leftOut = leftOut.stream().map(root::resolve).toList();
         this.root = root;
         this.parts = parts;
@@ -81,12 +82,13 @@ public final class TestReports {
     /**
      * Prints the slowest classes, the problems and the number of tests, and exits with 1 if there is a problem.
      *
-     * @param arguments a file that lists the sources of the classes that were left out, and then the parts that have run
+     * @param arguments a file that lists the sources of the classes that were left out, the level, and then the parts that have run
      */
     public static void main(String[] arguments) {
-        var parts = Stream.of(arguments).skip(1).map(name -> Part.valueOf(name.toUpperCase(Locale.ROOT)));
+        var parts = Stream.of(arguments).skip(2).map(name -> Part.valueOf(name.toUpperCase(Locale.ROOT)));
         var reports = new TestReports(
                 Checkout.ROOT,
+                Level.valueOf(arguments[1].toUpperCase(Locale.ROOT)),
                 parts.toList(),
                 read(Path.of(arguments[0])).lines().toList());
         List<String> problems = reports.check();
@@ -136,21 +138,31 @@ public final class TestReports {
             return;
         }
         if (inTier) {
-            Part part = findPart(module, name);
-            if (!LARGE_ONLY_CLASS.matcher(text).find() || text.contains("@ShortCase")) {
-                checkReport(module, name, part);
-            }
-            if (USES_SAMPLES.matcher(text).find()) {
-                if (part != Part.VERIFY) {
-                    problems.add(name + " never gets its large samples: end its name with Test");
-                } else if (!leftOut.contains(Path.of(source + "#simulations"))) {
-                    checkReport(module, name, Part.SIMULATIONS);
-                }
-            }
+            checkReports(module, name, text);
         } else if (!name.endsWith("Nightly")) {
             problems.add(name + " belongs to no tier: end its name with Test, IT, E2E or Nightly");
         } else if (files(root.resolve("tools")).noneMatch(file -> runs(file, name))) {
             problems.add(name + " is run by no script in tools");
+        }
+    }
+
+    /** The annotations in the source say in which parts of this level the class has tests. */
+    private void checkReports(Path module, String name, String text) {
+        Part part = findPart(module, name);
+        boolean sampled = USES_SAMPLES.matcher(text).find();
+        if (sampled && part != Part.VERIFY) {
+            problems.add(name + " never gets its large samples: end its name with Test");
+        } else if (level == Level.SLOW) {
+            if (sampled || SLOW.matcher(text).find()) {
+                checkReport(module, name, part == Part.VERIFY ? Part.SIMULATIONS : part);
+            }
+        } else {
+            if (!MARKED_CLASS.matcher(text).find() || text.contains("@ShortCase")) {
+                checkReport(module, name, part);
+            }
+            if (LARGE_ONLY.matcher(text).find()) {
+                checkReport(module, name, Part.SIMULATIONS);
+            }
         }
     }
 
@@ -178,8 +190,14 @@ public final class TestReports {
         if (!parts.contains(part)) {
             return;
         }
-        String name = className + (part == Part.SIMULATIONS ? " with large samples (@Sampled)" : "");
-        Path report = module.resolve(part.report.formatted(className));
+        String profile = level == Level.GATE ? "simulations" : "large";
+        String name = className + (part == Part.SIMULATIONS ? " with -P" + profile : "");
+        Path report = module.resolve(
+                switch (part) {
+                    case VERIFY -> "target/surefire-reports/TEST-" + className + ".xml";
+                    case SIMULATIONS -> "target/surefire-reports/TEST-" + className + "-" + profile + ".xml";
+                    case INTEGRATION, E2E -> "target/failsafe-reports/TEST-" + className + ".xml";
+                });
         Element suite = Files.exists(report) ? parse(report) : null;
         if (suite == null || suite.getElementsByTagName("testcase").getLength() == 0) {
             problems.add(name + " has not run");

@@ -30,8 +30,9 @@ class GateScriptsIT {
                 ".ci/run ectd",
                 ".ci/run quick etcd",
                 ".ci/run quick all",
-                ".ci/run all extended",
-                ".ci/run extended etcd",
+                ".ci/run all slow",
+                ".ci/run slow verify",
+                ".ci/run slwo",
                 "SINCE=typo .ci/run quick",
                 "tools/nightly --minutes 0",
                 "tools/nightly --minutes 1 typo"
@@ -94,13 +95,13 @@ class GateScriptsIT {
     }
 
     @Test
-    void anAreaLeavesOutTheTestsOfOtherModulesExceptTheRules() throws IOException {
+    void anAreaLeavesOutTheTestsOfOtherModules() throws IOException {
         run(0, ".ci/run etcd simulations");
 
         assertThat(checkout.calls()).contains("-pl etcd-operator -am");
         assertThat(checkout.read("target/ci/left-out.txt"))
-                .contains("QueueTest")
-                .doesNotContain("Member", "LayersTest");
+                .contains("QueueTest", "LayersTest")
+                .doesNotContain("Member");
     }
 
     @Test
@@ -112,7 +113,7 @@ class GateScriptsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-Plarge", "package", "TestReports"})
+    @ValueSource(strings = {"-Psimulations", "package", "TestReports"})
     void aFailedPartBuildOrReportFailsTheGate(String call) {
         assertThat(run(1, "FAILING=" + call + " .ci/run simulations site")).contains("== FAILED");
     }
@@ -160,13 +161,18 @@ class GateScriptsIT {
     }
 
     @Test
-    void theGateLeavesOutTheExtendedClassesAndNamesThem() throws IOException {
+    void theGateLeavesOutTheSlowTestsAndTheirPrograms() throws IOException {
         pretendRootOnLinux();
 
-        assertThat(run(0, ".ci/run")).contains("left to .ci/run extended: MemberTest p.MemberE2E");
+        run(0, ".ci/run");
 
-        assertThat(checkout.read("target/ci/excludes.txt").lines()).contains("p/MemberTest.java", "p/MemberE2E.java");
-        assertThat(checkout.read("target/ci/left-out.txt")).contains("MemberTest.java#simulations", "MemberE2E.java\n");
+        assertThat(checkout.calls())
+                .contains(
+                        "test-programs --gate",
+                        "-Psimulations",
+                        "-Pintegration -DexcludedGroups=slow",
+                        "-Pe2e -DexcludedGroups=slow")
+                .doesNotContain("-Plarge");
         assertThat(checkout.calls().lines())
                 .filteredOn(call -> call.startsWith("mvn -B -ntp verify"))
                 .singleElement()
@@ -175,26 +181,28 @@ class GateScriptsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all", "extended", "etcd", "simulations e2e"})
-    void everyOtherCallRunsTheExtendedClasses(String arguments) throws IOException {
+    @ValueSource(strings = {"slow", "etcd"})
+    void theSlowTestsRunWithoutTheGate(String argument) throws IOException {
         pretendRootOnLinux();
 
-        assertThat(run(0, ".ci/run " + arguments)).contains("simulations passed", "e2e passed");
+        assertThat(run(0, ".ci/run " + argument)).doesNotContain("verify", "comparison", "image");
 
+        assertThat(checkout.calls())
+                .contains("test-programs --all", "-Plarge", "-Pintegration -Dgroups=slow", "-Pe2e -Dgroups=slow");
         assertThat(checkout.read("target/ci/excludes.txt")).doesNotContain("Member");
     }
 
     @Test
-    void aMisspelledExtendedClassIsRefusedBeforeAnyBuild() throws IOException {
-        checkout.write(".ci/extended.txt", "MembreTest\n");
+    void allRunsBothLevelsAndFailsWithEither() throws IOException {
+        pretendRootOnLinux();
 
-        assertThat(run(2, ".ci/run simulations")).contains("MembreTest must name one test class");
-        assertThat(checkout.calls()).isEmpty();
+        run(0, ".ci/run all");
+        run(1, "FAILING=-Psimulations .ci/run all");
+        run(1, "FAILING=-Plarge .ci/run all");
     }
 
     private void pretendRootOnLinux() throws IOException {
         checkout.write("tools/try-image", "#!/bin/sh\n");
-        checkout.write("tools/test-programs", "#!/bin/sh\n");
         checkout.write("bin/id", "#!/bin/sh\necho 0\n");
         checkout.write("bin/uname", "#!/bin/sh\necho Linux\n");
     }

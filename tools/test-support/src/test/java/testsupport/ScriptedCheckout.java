@@ -38,10 +38,9 @@ final class ScriptedCheckout {
         for (String script : SCRIPTS) {
             write(script, Files.readString(Checkout.file(script)));
         }
-        for (String tool : List.of("bin/mvn", "bin/java", "tools/check-scripts", "tools/site")) {
+        for (String tool : List.of("bin/mvn", "bin/java", "tools/check-scripts", "tools/site", "tools/test-programs")) {
             write(tool, TOOL);
         }
-        write(".ci/extended.txt", "# slow\r\nMemberTest # with a reason\r\n\r\np.MemberE2E\r\n");
         write(".gitignore", "target\n");
         write("target/calls", "");
         write("pom.xml", "<module>operator-lib</module>\n<module>etcd-operator</module>\n");

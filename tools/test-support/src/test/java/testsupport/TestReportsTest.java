@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.TestReports.Level;
 import testsupport.TestReports.Part;
 
 class TestReportsTest {
@@ -67,10 +68,10 @@ class TestReportsTest {
     void aClassWithTwoSampleSizesMustRunWithBoth() throws IOException {
         source("OneTest", "int seeds = Samples" + ".size(1, 10);");
         report("surefire", "OneTest", PASSED);
-        assertThat(problems()).containsExactly("p.OneTest with large samples (@Sampled) has not run");
+        assertThat(problems(Level.SLOW)).containsExactly("p.OneTest with -Plarge has not run");
 
         report("surefire", "OneTest-large", PASSED);
-        assertThat(problems()).isEmpty();
+        assertThat(problems(Level.SLOW)).isEmpty();
     }
 
     @Test
@@ -89,9 +90,9 @@ class TestReportsTest {
             source(name, "");
         }
 
-        assertThat(new TestReports(root, List.of(Part.VERIFY), List.of()).check())
+        assertThat(new TestReports(root, Level.GATE, List.of(Part.VERIFY), List.of()).check())
                 .containsExactly("p.OneTest has not run");
-        assertThat(new TestReports(root, List.of(Part.INTEGRATION), List.of()).check())
+        assertThat(new TestReports(root, Level.GATE, List.of(Part.INTEGRATION), List.of()).check())
                 .containsExactly("p.FrozenTest has not run", "p.TwoIT has not run");
     }
 
@@ -100,22 +101,34 @@ class TestReportsTest {
         source("OneTest", "");
         source("TwoTest", "");
 
-        var reports = new TestReports(root, List.of(Part.VERIFY), List.of("a/b/src/test/java/p/OneTest.java"));
+        var reports =
+                new TestReports(root, Level.GATE, List.of(Part.VERIFY), List.of("a/b/src/test/java/p/OneTest.java"));
 
         assertThat(reports.check()).containsExactly("p.TwoTest has not run");
     }
 
     @Test
-    void aLargeOnlyClassMustRunWithTheLargeSamplesOnly() throws IOException {
+    void aLargeOnlyClassMustRunInTheSimulationsOfTheGateOnly() throws IOException {
         source("OneTest", "@LargeOnly\nclass OneTest {}");
 
-        assertThat(problems()).containsExactly("p.OneTest with large samples (@Sampled) has not run");
+        assertThat(problems()).containsExactly("p.OneTest with -Psimulations has not run");
+        assertThat(problems(Level.SLOW)).isEmpty();
+    }
+
+    @Test
+    void aSlowClassMustRunWithTheSlowTestsAndOneWithASlowMethodOnBothLevels() throws IOException {
+        source("OneIT", "@Slow\nclass OneIT {}");
+        source("ThreeIT", "");
+        source("TwoE2E", "class TwoE2E {\n    @Slow\n");
+
+        assertThat(problems(Level.GATE)).containsExactly("p.ThreeIT has not run", "p.TwoE2E has not run");
+        assertThat(problems(Level.SLOW)).containsExactly("p.OneIT has not run", "p.TwoE2E has not run");
     }
 
     @Test
     void aLargeOnlyClassWithAShortCaseMustRunInVerifyToo() throws IOException {
         source("OneTest", "@LargeOnly\nclass OneTest {\n    @ShortCase\n");
-        report("surefire", "OneTest-large", PASSED);
+        report("surefire", "OneTest-simulations", PASSED);
 
         assertThat(problems()).containsExactly("p.OneTest has not run");
     }
@@ -131,10 +144,8 @@ class TestReportsTest {
     @Test
     void aClassWhoseLargeSamplesAreLeftOutMustStillRunWithTheSmallOnes() throws IOException {
         source("OneTest", "int seeds = Samples" + ".size(1, 10);");
-        var leftOut = List.of("a/b/src/test/java/p/OneTest.java#simulations");
 
-        assertThat(new TestReports(root, List.of(Part.values()), leftOut).check())
-                .containsExactly("p.OneTest has not run");
+        assertThat(problems(Level.GATE)).containsExactly("p.OneTest has not run");
     }
 
     @Test
@@ -154,7 +165,7 @@ class TestReportsTest {
                     "a/b/target/failsafe-reports/TEST-p.N" + seconds + "IT.xml",
                     "<testsuite time='" + seconds + ".2'>" + PASSED + "</testsuite>");
         }
-        var reports = new TestReports(root, List.of(Part.INTEGRATION), List.of());
+        var reports = new TestReports(root, Level.GATE, List.of(Part.INTEGRATION), List.of());
 
         assertThat(reports.check()).isEmpty();
         assertThat(reports.listSlowest())
@@ -164,7 +175,11 @@ class TestReportsTest {
     }
 
     private List<String> problems() {
-        return new TestReports(root, List.of(Part.values()), List.of()).check();
+        return problems(Level.GATE);
+    }
+
+    private List<String> problems(Level level) {
+        return new TestReports(root, level, List.of(Part.values()), List.of()).check();
     }
 
     private void source(String name, String text) throws IOException {

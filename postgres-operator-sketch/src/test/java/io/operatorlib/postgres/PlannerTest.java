@@ -3,6 +3,7 @@ package io.operatorlib.postgres;
 import static io.operatorlib.postgres.ClusterFixture.POSITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.Condition;
 import io.operatorlib.postgres.Decision.Create;
 import io.operatorlib.postgres.Decision.Delete;
 import io.operatorlib.postgres.Decision.Nothing;
@@ -339,5 +340,13 @@ class PlannerTest {
                 .designation(designation -> designation.without("db-2").without("db-3"));
         cluster.withoutPod("db-2").withoutPod("db-3").state("db-1", ClusterFixture::pending);
         assertThat(cluster.updated().restart()).isEqualTo("db-1");
+    }
+
+    @Test
+    void aClusterWhosePrimaryRefusesClientsIsNotReady() {
+        var refusing = new ClusterFixture().state("db-1", state -> ClusterFixture.unfit(state, "too many clients"));
+
+        assertThat(new ClusterReport(refusing.view(), refusing.decide()).ready())
+                .isEqualTo(Condition.ready(false, "ClientsRefused", "db-1: too many clients"));
     }
 }

@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -64,14 +65,17 @@ public final class GeneratedMain {
             long seed = (first == null ? 1 : first) + i;
             programs.add(words.draw(seed));
             if (hasHistories && i % SEEDS_PER_HISTORY == 0) {
-                histories.add(HISTORY + seed);
+                words.histories.keySet().forEach(history -> histories.add(history + seed));
             }
         }
-        programs.addAll(histories);
+        histories.sort(Comparator.naturalOrder()); // otherwise every second one would have the same rules
+        List<String> all = new ArrayList<>();
+        programs.forEach(program -> all.addAll(words.listVariants(program)));
+        all.addAll(histories);
         int every = Math.max(1, Integer.getInteger("compatibility.programs.every", 1));
         List<String> selected = new ArrayList<>(Installations.NAMES);
-        for (int i = 0; i < programs.size(); i += every) {
-            selected.add(programs.get(i));
+        for (int i = 0; i < all.size(); i += every) {
+            selected.add(all.get(i));
         }
         return selected;
     }
@@ -81,9 +85,7 @@ public final class GeneratedMain {
             if (Installations.NAMES.contains(program)) {
                 return Installations.describe(program);
             }
-            return program.startsWith(HISTORY)
-                    ? playHistory(Long.parseLong(program.substring(HISTORY.length())))
-                    : ProgramRun.play(words, program);
+            return program.startsWith(HISTORY) ? playHistory(words, program) : ProgramRun.play(words, program);
         } catch (InvocationTargetException e) {
             return new JsonPrimitive(THREW + e.getCause());
         } catch (IOException | RuntimeException | AssertionError | LinkageError e) {
@@ -91,9 +93,12 @@ public final class GeneratedMain {
         }
     }
 
-    private static JsonElement playHistory(long seed) throws ReflectiveOperationException {
+    private static JsonElement playHistory(Vocabulary words, String history) throws ReflectiveOperationException {
+        int seedAt = history.lastIndexOf(' ') + 1;
+        long seed = Long.parseLong(history.substring(seedAt));
         Class<?> program = Class.forName(HISTORIES + "Program");
-        Method draw = program.getDeclaredMethod("seeded", long.class);
+        Method draw =
+                program.getDeclaredMethod(Vocabulary.lookUp(words.histories, history.substring(0, seedAt)), long.class);
         Method simulate = Class.forName(HISTORIES + "Trial").getDeclaredMethod("simulateEndState", program);
         draw.setAccessible(true);
         simulate.setAccessible(true);

@@ -172,7 +172,7 @@ final class Parts {
         return set;
     }
 
-    private static V1Job job(Observed<Spec, Status> seen) {
+    static V1Job job(Observed<Spec, Status> seen) {
         return new V1Job().metadata(seen.childMeta("job")).spec(new V1JobSpec().template(pods(seen, "Never")));
     }
 

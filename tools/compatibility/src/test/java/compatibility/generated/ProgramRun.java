@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 
 /**
  * One run of a program, in a simulation of its own. Circumstances change the fields before the operator starts.
@@ -48,10 +49,15 @@ final class ProgramRun {
     ControllerOptions options = ControllerOptions.of(App.KIND).retryDelays(RETRY_DELAY, RETRY_DELAY);
     Controller<Spec, Status> controller = Controller.of(App.KIND)
             .workers(1)
-            .finalizer(App.FINALIZER)
             .owns(V1ConfigMap.class)
             .owns(V1Secret.class)
             .owns(V1RoleBinding.class);
+
+    /** Gives the controller its plan, both for a living resource and for a deleted one. */
+    BiFunction<Controller<Spec, Status>, Part, Controller<Spec, Status>> lifecycle =
+            (declared, plan) -> declared.finalizer(App.FINALIZER)
+                    .reconcile(seen ->
+                            seen.deleting() ? plan.plan(seen) : plan.plan(seen).finalizer(App.FINALIZER));
 
     /** The resources that the operator may use. */
     String granted = "'*'";
@@ -98,7 +104,9 @@ final class ProgramRun {
         create("/api/v1/namespaces", "{'metadata':{'name':'other'}}");
         Part plan = Parts::begin;
         for (String word : program.split(" +")) {
-            if (word.startsWith("@")) {
+            if (words.defaults.containsKey(word)) {
+                Vocabulary.lookUp(words.defaults, word).accept(this);
+            } else if (word.startsWith("@")) {
                 Vocabulary.lookUp(words.circumstances, word).accept(this);
             } else {
                 Part before = plan;
@@ -120,20 +128,19 @@ final class ProgramRun {
     }
 
     private Controller<Spec, Status> completeController(Part plan) {
-        return controller
-                .handles(Call.class, (call, seen, context) -> {
-                    state.recordCall(call.name() + " for " + seen.meta().namespace() + "/"
-                            + seen.meta().name());
-                    if (!call.succeeds()) {
-                        throw new IOException("the external system is down");
-                    }
-                })
-                .reconcile(seen -> {
-                    if (++reconciles > MOST_RECONCILES) {
-                        throw new IllegalStateException("the program does not converge");
-                    }
-                    return seen.deleting() ? plan.plan(seen) : plan.plan(seen).finalizer(App.FINALIZER);
-                });
+        var handling = controller.handles(Call.class, (call, seen, context) -> {
+            state.recordCall(call.name() + " for " + seen.meta().namespace() + "/"
+                    + seen.meta().name());
+            if (!call.succeeds()) {
+                throw new IOException("the external system is down");
+            }
+        });
+        return lifecycle.apply(handling, seen -> {
+            if (++reconciles > MOST_RECONCILES) {
+                throw new IllegalStateException("the program does not converge");
+            }
+            return plan.plan(seen);
+        });
     }
 
     private void grant(String namespace, String name, String resources) {

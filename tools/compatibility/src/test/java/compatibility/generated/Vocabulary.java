@@ -6,6 +6,7 @@ import compatibility.generated.App.Status;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,20 @@ final class Vocabulary {
     final Map<String, Part> parts = new LinkedHashMap<>();
     final Map<String, Join> joins = new LinkedHashMap<>();
     final Map<String, Consumer<ProgramRun>> circumstances = new LinkedHashMap<>();
+
+    /** Each program runs without defaults, and with each of these. */
+    final Map<String, Consumer<ProgramRun>> defaults = new LinkedHashMap<>();
+
+    /** For the words before a seed, the method of the release's own generator that draws the history. */
+    final Map<String, String> histories = new LinkedHashMap<>(Map.of("history ", "seeded"));
+
+    /** A program with each set of rules. The order varies, so that a regular sample has each word with all rules. */
+    List<String> listVariants(String program) {
+        List<String> variants = new ArrayList<>(List.of(program));
+        defaults.keySet().forEach(word -> variants.add(program + " " + word));
+        Collections.rotate(variants, new SplittableRandom(program.hashCode()).nextInt(variants.size()));
+        return variants;
+    }
 
     /** Each part in each circumstance, and each pair of parts with each join of the first or a wait of the second. */
     List<String> listPairs() {

@@ -9,15 +9,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What the generated programs left behind on a release, kept beside the release's build. A release does not change and the
  * simulation is deterministic, so the same programs on the same Java always give the same results.
  */
 record CachedResults(Path file) {
-    /** The entry for the programs with these sources. */
-    static CachedResults of(Path checkout, List<Path> sources) throws IOException {
-        var key = Hashing.sha256().newHasher().putString(Runtime.version().toString(), UTF_8);
+    /** The entry for the programs with these sources that these options select. */
+    static CachedResults of(Path checkout, List<Path> sources, Map<String, String> options) throws IOException {
+        var key = Hashing.sha256().newHasher().putString(Runtime.version() + " " + new TreeMap<>(options), UTF_8);
         for (Path source : sources.stream().sorted().toList()) {
             key.putString("\0" + source.getFileName() + "\0", UTF_8).putBytes(Files.readAllBytes(source));
         }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,14 +16,20 @@ class CachedResultsTest {
         Path checkout = folder.resolve("checkout-1");
         List<Path> sources = List.of(Files.writeString(folder.resolve("Parts.java"), "one part"));
         Path restored = folder.resolve("restored.txt");
-        CachedResults.of(checkout, sources).store(Files.writeString(folder.resolve("before.txt"), "apply\t{}"));
+        CachedResults.of(checkout, sources, Map.of())
+                .store(Files.writeString(folder.resolve("before.txt"), "apply\t{}"));
 
-        assertThat(CachedResults.of(checkout, sources).restore(restored)).isTrue();
+        assertThat(CachedResults.of(checkout, sources, Map.of()).restore(restored))
+                .isTrue();
         assertThat(restored).hasContent("apply\t{}");
-        assertThat(CachedResults.of(folder.resolve("checkout-2"), sources).restore(restored))
+        assertThat(CachedResults.of(folder.resolve("checkout-2"), sources, Map.of())
+                        .restore(restored))
+                .isFalse();
+        assertThat(CachedResults.of(checkout, sources, Map.of("every", "2")).restore(restored))
                 .isFalse();
 
         Files.writeString(sources.get(0), "two parts");
-        assertThat(CachedResults.of(checkout, sources).restore(restored)).isFalse();
+        assertThat(CachedResults.of(checkout, sources, Map.of()).restore(restored))
+                .isFalse();
     }
 }

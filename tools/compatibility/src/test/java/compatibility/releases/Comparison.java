@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
@@ -40,9 +41,10 @@ record Comparison(Release release, Map<String, String> options, String compatibi
     /** Returns the differences of each program; most have none. */
     List<List<Difference>> findDifferences() throws IOException {
         Path ofRelease = Files.createDirectories(reports).resolve("before.txt");
-        var cache = CachedResults.of(release.checkout(), findSources());
-        boolean allPrograms = options.isEmpty(); // other selections are short, or run only once
-        runPrograms(allPrograms && cache.restore(ofRelease));
+        var cache = CachedResults.of(release.checkout(), findSources(), options);
+        boolean recurs =
+                Set.of(OPTIONS + "every").containsAll(options.keySet()); // other selections are short, or run only once
+        runPrograms(recurs && cache.restore(ofRelease));
         Map<String, String> before = readResults("before");
         Map<String, String> after = readResults("after");
         assertThat(List.copyOf(after.keySet())).isNotEmpty().isEqualTo(List.copyOf(before.keySet()));
@@ -53,7 +55,7 @@ record Comparison(Release release, Map<String, String> options, String compatibi
             differences.add(Difference.find(
                     program, JsonParser.parseString(result), JsonParser.parseString(after.get(program))));
         });
-        if (allPrograms) {
+        if (recurs) {
             cache.store(ofRelease);
         }
         return differences;

@@ -6,10 +6,12 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * The differences from the last release that are wanted. Each paragraph has a reason, the programs, and their differences:
+ * The differences from the last release that are wanted. Each paragraph has the wrong result, the reason why no plausible program
+ * relied on it, the programs, and their differences:
  *
  * <pre>
  * Corrected: a withdrawn RoleBinding stayed while an unrelated part waited.
+ * Nobody relied on it: the binding went at an unknown later time anyway.
  *   in waiting:.* prune
  *     edited rolebindings/.*: was present, is absent
  * </pre>
@@ -18,6 +20,8 @@ import java.util.regex.PatternSyntaxException;
  * A difference behind the word {@code from} also allows its consequences: all others of that program, from that phase on.
  */
 record Corrections(List<Entry> entries) {
+    private static final String JUSTIFICATION = "Nobody relied on it: ";
+
     record Entry(int line, Pattern programs, Pattern text, boolean hasConsequences) {
         boolean allows(Difference difference) {
             return programs.matcher(difference.program()).find()
@@ -33,6 +37,7 @@ record Corrections(List<Entry> entries) {
     static Corrections parse(String file) {
         List<Entry> entries = new ArrayList<>();
         boolean hasReason = false;
+        boolean isJustified = false;
         Pattern programs = null;
         int number = 0;
         for (String line : file.replace("\uFEFF", "").lines().toList()) {
@@ -43,17 +48,25 @@ record Corrections(List<Entry> entries) {
             }
             if (text.isEmpty()) {
                 hasReason = false;
+                isJustified = false;
                 programs = null;
             } else if (!hasReason) {
                 hasReason = line.matches("Corrected: \\S.*");
                 if (!hasReason) {
                     throw refuse(number, "begin the paragraph with 'Corrected: ' and the wrong result");
                 }
+            } else if (text.startsWith(JUSTIFICATION)) {
+                isJustified = true;
             } else if (Character.isWhitespace(line.charAt(0))) {
                 if (text.startsWith("in ")) {
                     programs = compile(number, text.substring("in ".length()));
                 } else if (programs == null) {
                     throw refuse(number, "first name the programs, as in '  in waiting:.* prune'");
+                } else if (!isJustified) {
+                    throw refuse(
+                            number,
+                            "first say why no plausible program relied on the former result, after '" + JUSTIFICATION
+                                    + "'");
                 } else {
                     entries.add(new Entry(
                             number,

@@ -13,6 +13,7 @@ class CorrectionsTest {
             # a comment
             Corrected: a binding stayed,
             and kept its access.
+            Nobody relied on it: it went later anyway.
               in waiting:.* prune
                 edited binding: was present, is absent
             """;
@@ -57,12 +58,14 @@ class CorrectionsTest {
 
     @Test
     void anEntryNeedsAReasonItsProgramsAndAValidExpression() {
-        assertThatThrownBy(() -> Corrections.parse(LIST + "\n  in job\n    .*")).hasMessageContaining("line 7: begin");
+        assertThatThrownBy(() -> Corrections.parse(LIST + "\n  in job\n    .*")).hasMessageContaining("line 8: begin");
         assertThatThrownBy(() -> Corrections.parse(LIST.replace("Corrected", "Safer")))
                 .hasMessageContaining("line 2: begin");
         assertThatThrownBy(() -> Corrections.parse("Corrected: all\n    .*"))
                 .hasMessageContaining("line 2: first name");
-        assertThatThrownBy(() -> Corrections.parse(LIST + "    (")).hasMessageContaining("line 6: correct");
+        assertThatThrownBy(() -> Corrections.parse(LIST + "    (")).hasMessageContaining("line 7: correct");
+        assertThatThrownBy(() -> Corrections.parse(LIST.replace("it went later anyway.", "")))
+                .hasMessageContaining("line 6: first say why");
     }
 
     @Test

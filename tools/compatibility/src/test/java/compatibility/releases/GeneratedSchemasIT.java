@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
 import testsupport.Releases;
 import testsupport.Releases.Release;
+import testsupport.Slow;
 
 /**
  * An upgrade of the library alone changes no generated schema. Its author would not know that the CRD has changed, and the
@@ -32,8 +33,17 @@ class GeneratedSchemasIT {
     private static final String IMMUTABLES = "com.example.cache.CacheSpec";
 
     @Test
+    void theSameTypesGiveTheSchemasOfTheLastRelease() throws Exception {
+        assertSameSchemas(Releases.last());
+    }
+
+    @Test
+    @Slow
     void theSameTypesGiveTheSchemasOfTheFirstReleaseWithThisRule() throws Exception {
-        Release release = Releases.named("f42bc985");
+        assertSameSchemas(Releases.named("f42bc985"));
+    }
+
+    private static void assertSameSchemas(Release release) throws Exception {
         Path checkout = release.checkout();
         List<Path> program = List.of(
                 Checkout.file("tools/compatibility/target/test-classes"), checkout.resolve("docs/target/classes"));

@@ -12,8 +12,10 @@ import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
 import testsupport.Releases;
+import testsupport.Slow;
 
 /** Today's conversion and that of 0.2.0 read each other's annotations, as after an upgrade and after a rollback. */
+@Slow
 class PreservedFieldsIT {
     @Test
     @SuppressWarnings("unchecked") // Boards is one

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import testsupport.Checkout;
 import testsupport.Releases;
 import testsupport.Releases.Release;
+import testsupport.Slow;
 
 /**
  * Generated programs and the install manifests leave the same objects with today's jars as with those of the last release. The
@@ -39,11 +40,23 @@ class ReleasedBehaviourIT {
     @TempDir
     Path classes;
 
+    /** Each program runs either with or without defaults. */
     @Test
     @Timeout(value = Comparison.DEADLINE_MINUTES, unit = TimeUnit.MINUTES)
     void programsLeaveWhatTheyLeftWithTheRelease() throws IOException {
+        compare(options.isEmpty() ? Map.of(OPTIONS + "every", "2") : options);
+    }
+
+    @Test
+    @Slow
+    @Timeout(value = Comparison.DEADLINE_MINUTES, unit = TimeUnit.MINUTES)
+    void allProgramsLeaveTheSameWithEachSetOfRulesAndNoCorrectionIsUnused() throws IOException {
+        compare(options);
+    }
+
+    private void compare(Map<String, String> selection) throws IOException {
         var corrections = Corrections.parse(Files.readString(MODULE.resolve("corrections.txt")));
-        List<List<Difference>> byProgram = new Comparison(release, options, "", classes, REPORTS).findDifferences();
+        List<List<Difference>> byProgram = new Comparison(release, selection, "", classes, REPORTS).findDifferences();
         List<Difference> differences = byProgram.stream().flatMap(List::stream).toList();
         List<Difference> unlisted = byProgram.stream()
                 .map(corrections::findUnlisted)
@@ -59,7 +72,7 @@ class ReleasedBehaviourIT {
                 byProgram.size(), release, countPrograms(differences), countPrograms(unlisted));
 
         assertThat(unlisted).withFailMessage(() -> explain(unlisted)).isEmpty();
-        if (options.isEmpty()) {
+        if (selection.isEmpty()) {
             assertThat(corrections.findUnused(differences))
                     .as("entries of corrections.txt that match no difference: remove them")
                     .isEmpty();
@@ -80,10 +93,10 @@ class ReleasedBehaviourIT {
         return """
                 %d programs behave differently than with the release %s, for example:
                 %s
-                Keep the former behaviour, and give the new one a new name or an option.
-                Only if the former result was wrong, list the difference in tools/compatibility/corrections.txt.
+                Keep the former behaviour, and give the new one a new name, or make it depend on the next Defaults.
+                Only if no plausible program relied on the former result, list the difference in tools/compatibility/corrections.txt.
                 all differences: %s
-                replay: tools/test ReleasedBehaviourIT '-D%sreplay=%s'
+                replay: tools/test 'ReleasedBehaviourIT#programs*' '-D%sreplay=%s'
                 """.formatted(
                         countPrograms(unlisted),
                         release,

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Checkout;
 import testsupport.Releases;
 import testsupport.Releases.Release;
+import testsupport.Slow;
 
 /** The tests and examples of each release pass with today's jars, as they were compiled for that release. */
 class ReleasedTestsIT {
@@ -29,12 +31,23 @@ class ReleasedTestsIT {
 
     @TestFactory
     List<DynamicTest> theTestsOfThePublicApiPass() throws IOException {
+        return listRuns(SELECTION.isEmpty() ? List.of(Releases.last()) : Releases.all());
+    }
+
+    @TestFactory
+    @Slow
+    List<DynamicTest> theSamplesOfEarlierReleasesPass() throws IOException {
+        // a selection replaces the samples, and the other method runs it
+        return SELECTION.isEmpty() ? listRuns(Releases.earlier()) : List.of();
+    }
+
+    private List<DynamicTest> listRuns(List<Release> releases) throws IOException {
         TestList sample = TestList.read("sample.txt");
         TestList exclusions = TestList.read("exclusions.txt");
         assertThat(exclusions.entries())
                 .allSatisfy(entry -> assertThat(entry.reason()).matches("(Corrected|Not covered): .+"));
         List<DynamicTest> runs = new ArrayList<>();
-        for (Release release : Releases.all()) {
+        for (Release release : releases) {
             List<Suite> suites = findSuites(release);
             List<String> tests =
                     suites.stream().flatMap(suite -> suite.tests().stream()).toList();
@@ -64,8 +77,14 @@ class ReleasedTestsIT {
         return runs;
     }
 
+    @Test
+    void theExamplesOfTheLastManualCompile() {
+        theExamplesOfTheManualCompile(Releases.last());
+    }
+
     @ParameterizedTest
-    @MethodSource("testsupport.Releases#all")
+    @MethodSource("testsupport.Releases#earlier")
+    @Slow
     void theExamplesOfTheManualCompile(Release release) {
         Path docs = release.checkout().resolve("docs");
         Javac.compile(

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Releases;
+import testsupport.Slow;
 
 /** The programs whose meaning has changed since 0.2.0, with that release as the oracle. */
 class SelectedMeaningsIT {
@@ -19,22 +20,25 @@ class SelectedMeaningsIT {
     Path folder;
 
     @Test
-    void byDefaultEachProgramDiffers() throws IOException {
-        assertThat(findChangedPrograms("")).containsExactly(PROGRAMS.split("; "));
+    void theVariableChangesEachProgramOfTheLastRelease() throws IOException {
+        assertThat(findChangedPrograms(Releases.last(), "0.2.0")).containsExactly(PROGRAMS.split("; "));
     }
 
     @Test
-    void withTheVariableNoProgramDiffers() throws IOException {
-        assertThat(findChangedPrograms("0.2.0")).isEmpty();
+    @Slow
+    void byDefaultEachProgramDiffers() throws IOException {
+        assertThat(findChangedPrograms(Releases.named("0.2.0"), "")).containsExactly(PROGRAMS.split("; "));
     }
 
-    private List<String> findChangedPrograms(String compatibility) throws IOException {
-        var comparison = new Comparison(
-                Releases.named("0.2.0"),
-                Map.of(Comparison.OPTIONS + "replay", PROGRAMS),
-                compatibility,
-                folder,
-                folder);
+    @Test
+    @Slow
+    void withTheVariableNoProgramDiffers() throws IOException {
+        assertThat(findChangedPrograms(Releases.named("0.2.0"), "0.2.0")).isEmpty();
+    }
+
+    private List<String> findChangedPrograms(Releases.Release release, String compatibility) throws IOException {
+        var comparison =
+                new Comparison(release, Map.of(Comparison.OPTIONS + "replay", PROGRAMS), compatibility, folder, folder);
         return comparison.findDifferences().stream()
                 .flatMap(List::stream)
                 .filter(difference ->

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ import testsupport.FreePorts;
 import testsupport.Programs;
 import testsupport.Releases;
 import testsupport.Servers;
+import testsupport.Slow;
 
 /**
  * The Portal and the wiki of a release, continued by today's build and rolled back, on a real kube-apiserver with its
@@ -82,13 +84,19 @@ class ExamplesUpgradeIT {
         }
     }
 
-    /** The first release with both examples, whose stored values are migrated, and the last one. */
+    @Test
+    void theLastReleaseIsUpgradedAndRolledBack() throws Exception {
+        noPodRestartsNoJobRunsAgainAndNoPasswordChanges(Releases.last());
+    }
+
+    /** The releases with both examples whose stored values are migrated. */
     static List<Releases.Release> releases() {
-        return List.of(Releases.named("f42bc985"), Releases.last());
+        return List.of(Releases.named("f42bc985"), Releases.named("0.2.0"));
     }
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Slow
     void noPodRestartsNoJobRunsAgainAndNoPasswordChanges(Releases.Release release) throws Exception {
         String released = classPathOf(release.checkout());
         ChildProcess operators = startOperators(released);

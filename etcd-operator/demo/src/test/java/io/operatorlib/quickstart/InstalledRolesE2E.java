@@ -18,10 +18,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 
 /** The roles of the install manifest grant exactly what the operator needs. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
+@Slow
 class InstalledRolesE2E {
     private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
     private static final String NO_SUCH_VERSION = "3.6.999";

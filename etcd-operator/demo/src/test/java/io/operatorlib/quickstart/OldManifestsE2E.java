@@ -25,10 +25,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.yaml.snakeyaml.Yaml;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Manifests for the CoreOS operator, applied and read by kubectl, with the installed operator. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
+@Slow
 class OldManifestsE2E {
     private static final String OLD = "v1beta2.etcd.database.coreos.com";
     private static final String NEW = "v1.etcd.database.coreos.com";

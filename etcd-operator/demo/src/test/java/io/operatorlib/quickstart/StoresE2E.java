@@ -23,12 +23,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 import testsupport.StoreEmulator;
 
 /** The Secrets and CAs of Azure and Google reach the pods that the operator creates. */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
+@Slow
 class StoresE2E {
     private static final String MANIFESTS = """
             apiVersion: v1

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /**
  * Runs the commands of the troubleshooting page and compares their output with the page, while a client writes without
@@ -25,6 +26,7 @@ import testsupport.Programs;
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
+@Slow
 class TroubleshootingPageE2E {
     private static final Path PAGE = BuildOutput.file("docs/etcd-operator/troubleshooting.md");
     private static final boolean WRITING = Boolean.getBoolean("docs.write");

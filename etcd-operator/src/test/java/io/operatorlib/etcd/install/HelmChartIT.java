@@ -6,7 +6,6 @@ import static io.operatorlib.etcd.install.Manifests.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Programs;
 import testsupport.Releases;
+import testsupport.Slow;
 
 /** The chart with Helm 3 and 4, and the manifest with kustomize. */
 final class HelmChartIT {
@@ -207,17 +207,6 @@ final class HelmChartIT {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
         var made = objects(run(helm, "template", chart, "-nshop", "-f", file).successful());
         for (JsonObject object : made) {
-            // 0.2.0 advised a retention without a mode, which the CRD refuses
-            Json.objects(object, "spec", "validations")
-                    .forEach(
-                            rule -> rule.asMap()
-                                    .computeIfPresent(
-                                            "message",
-                                            (key, text) -> new JsonPrimitive(
-                                                    text.getAsString()
-                                                            .replace(
-                                                                    "Set spec.options.autoCompactionRetention",
-                                                                    "Set spec.options.autoCompactionMode and spec.options.autoCompactionRetention"))));
             object.remove("rules");
             object.remove("data");
             Json.object(object, "spec").remove("strategy");
@@ -237,6 +226,7 @@ final class HelmChartIT {
     /** Only 0.2.0 has installed a budget by default. It stays until the user's command removes it, and no upgrade adds one. */
     @ParameterizedTest
     @CsvSource({"f42bc985, 0", "0.2.0, 1"})
+    @Slow
     void anEarlierInstallationWithItsPolicyIsUpgradedInPlace(String name, int budgets) throws Exception {
         var release = Releases.named(name);
         Path kubectl = Programs.kubernetes().resolve("kubectl");

@@ -10,10 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 
 /** CoreOS's manifests on the API server in this JVM, which asks the webhook over HTTPS. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(600)
+@Slow
 class CoreOsManifestsOnSimulatedServerIT {
     @Test
     void areTakenOverAndReadBackAsTheyWereWritten() throws Exception {

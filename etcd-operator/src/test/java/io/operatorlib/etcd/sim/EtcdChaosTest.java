@@ -8,10 +8,11 @@ import io.operatorlib.testing.chaos.ChaosScenario;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Samples;
 
 /**
- * Seeded fault injection with the operator, its shipped role, and the model of etcd: a sample of seeds, and
- * thousands with {@code -Pnightly}.
+ * Seeded fault injection with the operator, its shipped role, and the model of etcd: one seed of each scenario in the gate,
+ * several with {@code -Plarge}, and thousands with {@code -Pnightly}.
  */
 @LargeOnly
 class EtcdChaosTest {
@@ -90,8 +91,8 @@ class EtcdChaosTest {
         System.out.println(chaos.play(RestoreScenario.of(role).quietFor(QUIET)).line());
     }
 
-    private static Chaos seeds(int count) {
-        return Chaos.of(Integer.getInteger(Chaos.SEEDS, count));
+    private static Chaos seeds(int large) {
+        return Chaos.of(Samples.size(Chaos.SEEDS, 1, large));
     }
 
     private static void play(Chaos chaos, ChaosScenario<TestCluster> scenario) {

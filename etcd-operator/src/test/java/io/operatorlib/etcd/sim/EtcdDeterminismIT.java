@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import testsupport.Command;
 import testsupport.Prerequisites;
+import testsupport.Slow;
 
 /** The same seed gives exactly the same events in every JVM. */
+@Slow
 class EtcdDeterminismIT {
     /** The home of another JDK for the comparison; by default, a Java 25 in the usual directory. */
     private static final String OTHER_JDK = "operatorlib.sim.otherJdk";

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Samples;
 
 /** The etcd operator and the seven operator guidelines of CoreOS, and its neighbours. */
 @LargeOnly
@@ -90,8 +91,8 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return Chaos.of(Integer.getInteger(Chaos.SEEDS, 10))
-                .every(Integer.getInteger("operatorlib.guidelines.every", 36))
+        return Chaos.of(Samples.size(Chaos.SEEDS, 1, 10))
+                .every(Samples.size("operatorlib.guidelines.every", 144, 36))
                 .over(Duration.ofMinutes(30));
     }
 }

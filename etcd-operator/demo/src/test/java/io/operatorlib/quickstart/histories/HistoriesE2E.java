@@ -11,6 +11,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Slow;
 
 /**
  * Seeded histories of backups and restores on real etcd 3.5 to 3.7 and a real S3 server. A failure is shrunk, and printed with the
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Installation.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(3600) // a failed history is played a dozen times more
+@Slow
 final class HistoriesE2E {
     private static final String PROPERTY = "operatorlib.histories";
     private static final AtomicInteger NAMESPACES = new AtomicInteger();

@@ -21,10 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
+import testsupport.Slow;
 
 /** A real kube-apiserver on a managed etcd, with the cluster and the flags of the manual. Nothing restarts it or its clients. */
 @ExtendWith(Installation.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 final class KubeApiServerE2E {
     private static final Site.Security TLS = new Site.Security(true, false);
     private static final String PREFIX = "/registry/configmaps/default/";

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Slow;
 
 /**
  * Cases of the operator's {@code MistakesTest} on real etcd, side by side, with the same judge.
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Installation.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(1800) // each of the steps of a failing case may take minutes
+@Slow
 final class MistakesE2E {
     private static final AtomicInteger NAMESPACES = new AtomicInteger();
 

@@ -36,9 +36,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Checkout;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** The life of a cluster with real etcd, TLS, users and the longest name, under all rules of {@link PlatformWebhook}. */
 @Timeout(900)
+@Slow
 class PlatformE2E {
     private static final String NAME = "n".repeat(52);
     private static final String SETTINGS = """

@@ -11,9 +11,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** {@code helm install --wait} of Helm 4, for a chart with an EtcdCluster. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class HelmWaitE2E {
     @Test
     void helmWaitsUntilTheClusterServesAlsoIfTheApiServerCannotReachTheOperator(@TempDir Path folder) throws Exception {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
 import testsupport.Programs;
 import testsupport.Releases;
+import testsupport.Slow;
 
 /**
  * This build finishes the operations that the last release has begun. The admission policy in {@code interruption.yaml} holds each
@@ -34,6 +35,7 @@ import testsupport.Releases;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
+@Slow
 class InterruptedOperationsE2E {
     private static final String GROUP = "etcd.database.coreos.com/";
     private static final String ETCD = "/apis/" + GROUP + "v1/namespaces/default/";

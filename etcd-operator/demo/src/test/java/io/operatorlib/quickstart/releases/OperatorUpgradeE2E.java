@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Checkout;
 import testsupport.Programs;
 import testsupport.Releases;
+import testsupport.Slow;
 
 /**
  * From an earlier release to this build and back, with the commands of the manual. It uses Helm 4, whose server-side apply can
@@ -118,15 +120,19 @@ class OperatorUpgradeE2E {
             kubectl delete etcdcluster protected --timeout=3m
             """;
 
+    @Test
+    void theLastReleaseIsUpgradedWithHelmRolledBackAndUpgradedAgain(@TempDir Path folder) throws Exception {
+        noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation("helm", Releases.last(), folder);
+    }
+
     static List<Arguments> upgrades() {
         return List.of(
-                Arguments.of("kubectl", Releases.last()),
-                Arguments.of("helm", Releases.last()),
-                Arguments.of("kubectl", Releases.named(BEFORE_ENCRYPTION)));
+                Arguments.of("kubectl", Releases.last()), Arguments.of("kubectl", Releases.named(BEFORE_ENCRYPTION)));
     }
 
     @ParameterizedTest
     @MethodSource("upgrades")
+    @Slow
     void noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation(
             String tool, Releases.Release from, @TempDir Path folder) throws Exception {
         boolean helm = tool.equals("helm");

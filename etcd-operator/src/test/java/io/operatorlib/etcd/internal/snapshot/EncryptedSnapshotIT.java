@@ -22,6 +22,7 @@ import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
 import testsupport.Releases;
+import testsupport.Slow;
 
 /** Encrypted and compressed snapshots of real etcd in a folder. */
 final class EncryptedSnapshotIT {
@@ -226,6 +227,7 @@ final class EncryptedSnapshotIT {
     }
 
     @Test
+    @Slow
     void aReleaseWithoutEncryptionNeitherPassesOverItNorDeletesIt() throws IOException {
         var plain = save();
         var saved = save(keys(first));

@@ -18,9 +18,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.Slow;
 
 /** What holds for S3, Azure Blob Storage, Google Cloud Storage and a volume alike. */
 @ExtendWith(Stores.Resolver.class)
+@Slow
 final class StoreContractIT {
     private final Stores stores;
 

@@ -13,9 +13,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.Slow;
 
 /** Stores and identity providers that fail for a while, or permit little. All of them are on loopback. */
 @ExtendWith(Stores.Resolver.class)
+@Slow
 final class StoreFaultsIT {
     private final Stores stores;
 

@@ -30,10 +30,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Mono;
+import testsupport.Slow;
 import testsupport.StoreEmulator;
 
 /** The credentials and identities of each store, and the rules of S3 buckets. Identity providers are mocks on loopback. */
 @ExtendWith(Stores.Resolver.class)
+@Slow
 final class StoreLoginIT {
     private static final String ENTRA = "/tenant/oauth2/v2.0/token";
 

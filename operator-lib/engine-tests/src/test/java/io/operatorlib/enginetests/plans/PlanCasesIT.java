@@ -16,10 +16,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Ordinary situations of a plan, on a real API server. Each has a namespace of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
+@Slow
 class PlanCasesIT
         implements AdoptionCases,
                 OwnerCases,

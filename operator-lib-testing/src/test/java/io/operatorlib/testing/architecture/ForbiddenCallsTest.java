@@ -74,7 +74,7 @@ class ForbiddenCallsTest {
                             "io.operatorlib.testing.apiproxy.ApiProxyMain",
                             "io.operatorlib.testing.cluster.LocalClusterMain",
                             "io.operatorlib.testing.cluster.images.Httpd",
-                            "io.operatorlib.testing.internal.CommandLines")
+                            "io.operatorlib.testing.internal.local.CommandLines")
                     .contains(outermost(type)));
 
     private static String outermost(JavaClass type) {

@@ -2,7 +2,7 @@ package io.operatorlib.postgres.demo;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.testing.cluster.process.Folders;
-import io.operatorlib.testing.internal.ShellWords;
+import io.operatorlib.testing.internal.local.ShellWords;
 import io.operatorlib.testing.network.TcpProxy;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Files;

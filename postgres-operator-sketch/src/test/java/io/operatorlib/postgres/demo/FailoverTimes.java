@@ -1,7 +1,7 @@
 package io.operatorlib.postgres.demo;
 
 import io.operatorlib.postgres.PostgresOperator;
-import io.operatorlib.testing.internal.CommandLines;
+import io.operatorlib.testing.internal.local.CommandLines;
 import io.operatorlib.testing.story.Teller;
 import java.time.Duration;
 import java.util.ArrayList;

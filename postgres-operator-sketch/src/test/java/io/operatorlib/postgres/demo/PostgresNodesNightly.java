@@ -1,6 +1,6 @@
 package io.operatorlib.postgres.demo;
 
-import static io.operatorlib.testing.internal.ShellWords.quote;
+import static io.operatorlib.testing.internal.local.ShellWords.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;

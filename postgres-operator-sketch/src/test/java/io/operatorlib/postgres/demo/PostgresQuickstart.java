@@ -1,11 +1,11 @@
 package io.operatorlib.postgres.demo;
 
-import static io.operatorlib.testing.internal.ShellWords.quote;
+import static io.operatorlib.testing.internal.local.ShellWords.quote;
 
 import io.operatorlib.internal.Termination;
 import io.operatorlib.postgres.PostgresOperator;
 import io.operatorlib.testing.cluster.process.Folders;
-import io.operatorlib.testing.internal.CommandLines;
+import io.operatorlib.testing.internal.local.CommandLines;
 import io.operatorlib.testing.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster;
 
 import io.operatorlib.testing.cluster.kubelet.AddressPool;
-import io.operatorlib.testing.internal.NoIsolationException;
+import io.operatorlib.testing.internal.local.NoIsolationException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -19,7 +19,7 @@ import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.cluster.process.PodLogs;
 import io.operatorlib.testing.cluster.process.PodProcesses;
 import io.operatorlib.testing.cluster.process.ProcessRuntime;
-import io.operatorlib.testing.internal.NoIsolationException;
+import io.operatorlib.testing.internal.local.NoIsolationException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

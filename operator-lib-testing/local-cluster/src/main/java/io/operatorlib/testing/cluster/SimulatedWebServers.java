@@ -5,7 +5,7 @@ import io.operatorlib.testing.cluster.kubelet.Container;
 import io.operatorlib.testing.cluster.kubelet.ContainerException;
 import io.operatorlib.testing.cluster.kubelet.Sandbox;
 import io.operatorlib.testing.cluster.kubelet.Volume;
-import io.operatorlib.testing.internal.FileServer;
+import io.operatorlib.testing.internal.local.FileServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

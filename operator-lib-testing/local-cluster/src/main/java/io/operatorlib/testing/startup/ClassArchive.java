@@ -2,7 +2,7 @@ package io.operatorlib.testing.startup;
 
 import com.google.common.net.UrlEscapers;
 import io.operatorlib.internal.engine.dryrun.Training;
-import io.operatorlib.testing.internal.CommandLines;
+import io.operatorlib.testing.internal.local.CommandLines;
 import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.File;
 import java.io.IOException;

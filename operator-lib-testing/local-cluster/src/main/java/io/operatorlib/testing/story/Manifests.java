@@ -6,7 +6,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.ApiRequest;
-import io.operatorlib.testing.internal.ManifestReader;
+import io.operatorlib.testing.internal.local.ManifestReader;
 
 /** YAML manifests, applied as {@code kubectl apply --server-side -f} does. */
 public final class Manifests {

@@ -3,7 +3,7 @@ package io.operatorlib.testing.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.operatorlib.testing.internal.CommandLines;
+import io.operatorlib.testing.internal.local.CommandLines;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

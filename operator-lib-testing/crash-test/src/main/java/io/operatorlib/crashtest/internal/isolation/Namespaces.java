@@ -1,6 +1,6 @@
 package io.operatorlib.crashtest.internal.isolation;
 
-import io.operatorlib.testing.internal.Unshare;
+import io.operatorlib.testing.internal.local.Unshare;
 import io.operatorlib.testing.internal.process.Subprocess;
 import java.nio.file.Path;
 import java.time.Duration;

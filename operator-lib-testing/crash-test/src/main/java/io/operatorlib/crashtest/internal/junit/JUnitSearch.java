@@ -8,7 +8,7 @@ import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.ScenarioBuilder;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Search;
-import io.operatorlib.testing.internal.ShellWords;
+import io.operatorlib.testing.internal.local.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.operatorlib.crashtest.internal.search.Finding;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
 import io.operatorlib.crashtest.internal.search.Trial.Verdict;
-import io.operatorlib.testing.internal.ShellWords;
+import io.operatorlib.testing.internal.local.ShellWords;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.internal.ManifestReader;
+import io.operatorlib.testing.internal.local.ManifestReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster.images;
 
 import io.operatorlib.testing.cluster.process.LocalImage;
-import io.operatorlib.testing.internal.ShellWords;
+import io.operatorlib.testing.internal.local.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster.images;
 
 import com.sun.net.httpserver.HttpServer;
-import io.operatorlib.testing.internal.FileServer;
+import io.operatorlib.testing.internal.local.FileServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.operatorlib.testing.cluster.process;
 
-import io.operatorlib.testing.internal.NoIsolationException;
+import io.operatorlib.testing.internal.local.NoIsolationException;
 import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.operatorlib.testing.cluster.process;
 
-import io.operatorlib.testing.internal.NoIsolationException;
-import io.operatorlib.testing.internal.ShellWords;
-import io.operatorlib.testing.internal.Unshare;
+import io.operatorlib.testing.internal.local.NoIsolationException;
+import io.operatorlib.testing.internal.local.ShellWords;
+import io.operatorlib.testing.internal.local.Unshare;
 import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.nio.file.Files;

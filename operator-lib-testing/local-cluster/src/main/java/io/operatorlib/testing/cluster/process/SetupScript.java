@@ -1,9 +1,9 @@
 package io.operatorlib.testing.cluster.process;
 
-import static io.operatorlib.testing.internal.ShellWords.quote;
+import static io.operatorlib.testing.internal.local.ShellWords.quote;
 
 import io.operatorlib.testing.cluster.kubelet.Container;
-import io.operatorlib.testing.internal.ShellWords;
+import io.operatorlib.testing.internal.local.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.process.Folders;
-import io.operatorlib.testing.internal.CommandLines;
+import io.operatorlib.testing.internal.local.CommandLines;
 import io.operatorlib.testing.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;

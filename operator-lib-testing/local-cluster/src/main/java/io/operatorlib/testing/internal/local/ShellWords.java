@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 /** Quotes text for a POSIX shell. */
 public final class ShellWords {

@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;

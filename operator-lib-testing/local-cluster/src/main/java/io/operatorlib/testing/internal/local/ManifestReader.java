@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;

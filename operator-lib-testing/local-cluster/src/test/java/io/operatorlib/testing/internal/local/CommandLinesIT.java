@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 /** This machine cannot give pods their own namespaces or addresses. The message is one line, and names what is missing. */
 public final class NoIsolationException extends IllegalStateException {

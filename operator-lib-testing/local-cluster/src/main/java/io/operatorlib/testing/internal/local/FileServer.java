@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;

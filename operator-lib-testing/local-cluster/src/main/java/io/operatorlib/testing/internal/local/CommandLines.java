@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;

@@ -1,4 +1,4 @@
-package io.operatorlib.testing.internal;
+package io.operatorlib.testing.internal.local;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -81,6 +81,26 @@ class SimulatedWorkloadsTest {
     }
 
     @Test
+    void podsThatAStatefulSetCreatesInParallelHaveTheirOwnHostNamesAndClaims() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = cluster(sim);
+            cluster.create(APPS + "statefulsets", WORKLOAD.replace("\"replicas\": 2,", """
+                    "replicas": 2, "podManagementPolicy": "Parallel", "serviceName": "web",
+                    "volumeClaimTemplates": [{"metadata": {"name": "data"},
+                      "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}],"""));
+            sim.eventually(SOON, "both pods exist", () -> cluster.list(PODS).size() == 2);
+
+            assertThat(cluster.list(PODS))
+                    .map(pod -> Json.text(pod, "spec", "hostname"))
+                    .containsExactly("web-0", "web-1");
+            assertThat(cluster.list(PODS))
+                    .map(pod -> Json.objects(pod, "spec", "volumes").get(0))
+                    .map(volume -> Json.text(volume, "persistentVolumeClaim", "claimName"))
+                    .containsExactly("data-web-0", "data-web-1");
+        }
+    }
+
+    @Test
     void aNewStatefulSetAdoptsTheOrphanedPodsOfItsPredecessor() {
         try (var sim = Sim.seeded(1)) {
             var cluster = cluster(sim);

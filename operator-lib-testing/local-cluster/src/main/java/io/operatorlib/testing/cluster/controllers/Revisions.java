@@ -35,8 +35,8 @@ final class Revisions {
     record Known(
             String current,
             String updated,
-            V1PodTemplateSpec currentTemplate,
-            V1PodTemplateSpec updatedTemplate,
+            JsonElement currentTemplate,
+            JsonElement updatedTemplate,
             List<V1ControllerRevision> missing) {}
 
     static String of(V1Pod pod) {
@@ -62,10 +62,9 @@ final class Revisions {
         return new Known(
                 before.map(revision -> revision.getMetadata().getName()).orElse(updated),
                 updated,
-                template(before.map(revision ->
-                                Json.object(object(revision), "spec").get("template"))
-                        .orElse(template)),
-                template(template),
+                before.map(revision -> Json.object(object(revision), "spec").get("template"))
+                        .orElse(template),
+                template,
                 missing);
     }
 
@@ -81,7 +80,7 @@ final class Revisions {
     }
 
     /** A new value at each call, which its caller may change. */
-    private V1PodTemplateSpec template(JsonElement json) {
+    V1PodTemplateSpec template(JsonElement json) {
         return codec.decode(V1PodTemplateSpec.class, json);
     }
 

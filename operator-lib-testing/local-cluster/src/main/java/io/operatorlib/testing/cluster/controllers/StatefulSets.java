@@ -79,7 +79,7 @@ final class StatefulSets {
         return next.isPresent() ? act(plan, seen, pods, known).requeueAfter(next.get()) : act(plan, seen, pods, known);
     }
 
-    private static Plan<V1StatefulSetStatus> act(
+    private Plan<V1StatefulSetStatus> act(
             Plan<V1StatefulSetStatus> plan,
             Observed<V1StatefulSetSpec, V1StatefulSetStatus> seen,
             List<V1Pod> pods,
@@ -174,7 +174,7 @@ final class StatefulSets {
         return plan;
     }
 
-    private static Plan<V1StatefulSetStatus> created(
+    private Plan<V1StatefulSetStatus> created(
             Plan<V1StatefulSetStatus> plan,
             Observed<V1StatefulSetSpec, V1StatefulSetStatus> seen,
             int ordinal,
@@ -190,7 +190,7 @@ final class StatefulSets {
         return plan.create(StatefulPods.pod(
                 seen,
                 ordinal,
-                old ? known.currentTemplate() : known.updatedTemplate(),
+                revisions.template(old ? known.currentTemplate() : known.updatedTemplate()),
                 old ? known.current() : known.updated()));
     }
 

@@ -93,6 +93,8 @@ public final class BuiltInRules implements KindRules {
         }
         return switch (kind) {
             case "Namespace" -> Names.Form.LABEL;
+            case "PodDisruptionBudget" -> Names.Form.PATH_SEGMENT;
+            case "Event" -> group.isEmpty() ? Names.Form.PATH_SEGMENT : Names.Form.SUBDOMAIN;
             // the name of a signer's bundle has colons
             case "ClusterTrustBundle" -> Names.Form.PATH_SEGMENT;
             // Kubernetes 1.37 also allows a digit at the start, which older supported versions refuse

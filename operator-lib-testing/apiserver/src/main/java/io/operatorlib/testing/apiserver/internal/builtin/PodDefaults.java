@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Defaults of pods and pod templates that depend on other fields. */
-final class PodDefaults {
+public final class PodDefaults {
     /** The fields that contain containers. */
     static final List<String> CONTAINERS = List.of("initContainers", "containers", "ephemeralContainers");
 
@@ -95,6 +95,23 @@ final class PodDefaults {
         if (!Json.has(spec, "preemptionPolicy")) {
             spec.addProperty("preemptionPolicy", "PreemptLowerPriority");
         }
+        tolerateLostNodes(spec);
+    }
+
+    /** An updated pod with what admission plugins had added to it, because a manifest that is sent again lacks that. */
+    public static JsonObject admitUpdate(JsonObject pod, JsonObject old) {
+        JsonObject spec = Json.object(pod, "spec").deepCopy();
+        JsonObject before = Json.object(old, "spec");
+        for (String field : List.of("priority", "preemptionPolicy")) {
+            if (!Json.has(spec, field) && Json.has(before, field)) {
+                spec.add(field, before.get(field));
+            }
+        }
+        tolerateLostNodes(spec);
+        return Json.with(pod, "spec", spec);
+    }
+
+    private static void tolerateLostNodes(JsonObject spec) {
         JsonArray tolerations = Json.array(spec, "tolerations");
         for (String taint : List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")) {
             if (!tolerates(tolerations, taint)) {

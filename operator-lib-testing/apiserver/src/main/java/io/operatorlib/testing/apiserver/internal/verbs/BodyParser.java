@@ -163,15 +163,11 @@ final class BodyParser {
         }
     }
 
-    /** Sets the namespace of the path, and rejects an object with another one. */
+    /** Sets the namespace of the path, and rejects an object with another one. A cluster-scoped object loses its own. */
     static JsonObject inNamespace(ServedKind kind, JsonObject sent, String namespace) {
         String own = Meta.namespace(sent);
         if (!kind.namespaced()) {
-            if (!own.isEmpty()) {
-                throw ApiError.badRequest(
-                        "the namespace of the provided object does not match the namespace sent on" + " the request");
-            }
-            return sent;
+            return own.isEmpty() ? sent : Meta.with(sent, "namespace", (JsonElement) null);
         }
         if (own.equals(namespace)) {
             return sent;

@@ -86,8 +86,8 @@ final class Patches {
     private Reply applyPatch(Call call, ServedKind kind, Options options, UnaryOperator<JsonObject> patch) {
         var warnings = new ArrayList<String>();
         Reply reply = writes.change(call, kind, options, Managers.Writer.update(options, call.subresource()), old -> {
-            JsonObject patched = patch.apply(old);
-            checkIdentity(kind, old, patched);
+            JsonObject patched = BodyParser.inNamespace(kind, patch.apply(old), Meta.namespace(old));
+            checkName(old, patched);
             BodyParser.Body body = read(kind, patched, options);
             warnings.clear();
             warnings.addAll(body.warnings());
@@ -113,12 +113,11 @@ final class Patches {
         }
     }
 
-    private static void checkIdentity(ServedKind kind, JsonObject old, JsonObject patched) {
+    private static void checkName(JsonObject old, JsonObject patched) {
         if (!Meta.name(patched).equals(Meta.name(old))) {
             throw ApiError.badRequest("the name of the object (" + Meta.name(patched)
                     + ") does not match the name on the URL (" + Meta.name(old) + ")");
         }
-        BodyParser.inNamespace(kind, patched, Meta.namespace(old));
     }
 
     private Reply apply(Call call, ServedKind kind, Options options) {

@@ -7,6 +7,7 @@ import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
+import io.operatorlib.testing.apiserver.internal.builtin.PodDefaults;
 import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
@@ -175,6 +176,9 @@ final class Strategies {
         }
         if (kind.kind().equals("Service") && kind.group().isEmpty()) {
             result = addresses.updated(result, before);
+        }
+        if (kind.kind().equals("Pod") && kind.group().isEmpty()) {
+            result = PodDefaults.admitUpdate(result, before);
         }
         if (Identities.countsGenerations(kind) && contentChanged(kind, result, before)) {
             result = Meta.with(result, "generation", Meta.generation(before) + 1);

@@ -223,6 +223,13 @@ public final class ClusterClient {
         }
     }
 
+    /** Empty if the object or its kind does not exist. */
+    Optional<JsonObject> read(Manifest manifest) {
+        return find(Json.text(manifest.object(), "apiVersion"), manifest.kind())
+                .map(kind -> get(kind.path(manifest.key("default"))))
+                .filter(object -> !object.isEmpty());
+    }
+
     /** Requests the deletion, and does not wait for finalizers. */
     public void delete(Manifest manifest) {
         delete(manifest, "default");
@@ -326,7 +333,7 @@ public final class ClusterClient {
                         .matches("kube-root-ca.crt|extension-apiserver-authentication|kube-apiserver-legacy-.*");
             case "Service" -> Json.key(object).equals(new ResourceKey("default", "kubernetes"));
             case "ServiceAccount", "ClusterRoleBinding" ->
-                Json.key(object).name().equals(Installation.ADMINISTRATOR);
+                Json.key(object).name().equals(Installation.ADMINISTRATOR.name());
             default -> false;
         };
     }

@@ -1,7 +1,6 @@
 package io.operatorlib.crashtest.internal.install;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crashtest.internal.cluster.ClusterClient;
@@ -11,12 +10,10 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.yaml.YamlReader;
+import io.operatorlib.internal.yaml.YamlWriter;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.testing.apiserver.Call;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +27,7 @@ public final class Account {
     /** Longer than any run. */
     private static final Duration TOKEN_LIFETIME = Duration.ofDays(30);
 
+    private static final String TOKEN_USER = "service-account";
     private static final String RBAC = "rbac.authorization.k8s.io";
 
     private final ClusterClient cluster;
@@ -46,26 +44,38 @@ public final class Account {
 
     /** Creates the account if necessary, and returns a token. */
     public String token() {
-        cluster.ensure(Manifest.object("v1", "Namespace", new ResourceKey("", key.namespace())));
-        cluster.ensure(Manifest.object("v1", "ServiceAccount", key));
-        if (installation.operator() == null) {
-            cluster.ensure(Json.parse("""
-                    {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding",
-                     "metadata": {"name": "%2$s"},
-                     "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin"},
-                     "subjects": [{"kind": "ServiceAccount", "namespace": "%1$s", "name": "%2$s"}]}
-                    """.formatted(key.namespace(), key.name())));
-        }
-        String path = "/api/v1/namespaces/" + key.namespace() + "/serviceaccounts/" + key.name() + "/token";
+        return installation.operator() == null ? administratorToken() : requestToken(key);
+    }
+
+    /** The same for an account that may do everything. */
+    public String administratorToken() {
+        ResourceKey administrator = Installation.ADMINISTRATOR;
+        cluster.ensure(Json.parse("""
+                {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding",
+                 "metadata": {"name": "%2$s"},
+                 "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin"},
+                 "subjects": [{"kind": "ServiceAccount", "namespace": "%1$s", "name": "%2$s"}]}
+                """.formatted(administrator.namespace(), administrator.name())));
+        return requestToken(administrator);
+    }
+
+    private String requestToken(ResourceKey account) {
+        cluster.ensure(Manifest.object("v1", "Namespace", new ResourceKey("", account.namespace())));
+        cluster.ensure(Manifest.object("v1", "ServiceAccount", account));
+        String path = "/api/v1/namespaces/" + account.namespace() + "/serviceaccounts/" + account.name() + "/token";
         return Json.text(ask(path, Map.of("expirationSeconds", TOKEN_LIFETIME.toSeconds())), "token");
     }
 
-    /** Writes a kubeconfig for this account beside the administrator's. */
-    public Path kubeconfig(Path ofAdministrator) throws IOException {
-        JsonElement config =
-                YamlReader.KUBECTL.first(Files.readString(ofAdministrator)).orElseThrow();
-        Json.objects(config, "users").get(0).add("user", new Gson().toJsonTree(Map.of("token", token())));
-        return Files.writeString(ofAdministrator.resolveSibling("account-kubeconfig"), config.toString());
+    /**
+     * Lets the context of a kubeconfig use a token, as a pod does. Without Bouncy Castle, fabric8 6.8 cannot read the key of a
+     * client certificate. The first user stays, for scripts that take the certificate from the file.
+     */
+    public static String useToken(String kubeconfig, String token) {
+        JsonObject config = YamlReader.KUBECTL.first(kubeconfig).orElseThrow().getAsJsonObject();
+        config.getAsJsonArray("users")
+                .add(new Gson().toJsonTree(Map.of("name", TOKEN_USER, "user", Map.of("token", token))));
+        Json.object(Json.objects(config, "contexts").get(0), "context").addProperty("user", TOKEN_USER);
+        return YamlWriter.of(config);
     }
 
     /** Notes the reply to a request of the operator. Admission also answers 403, so the authorizer is asked. */

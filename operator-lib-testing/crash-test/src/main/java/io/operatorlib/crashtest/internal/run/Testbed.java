@@ -20,6 +20,7 @@ import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -58,15 +59,18 @@ final class Testbed implements Closeable {
         try {
             cluster = existing != null ? existing : parts.register(TestCluster.start(scenario, folder));
             account = new Account(cluster.client(), installation);
-            // the proxy acts as the account, so the operator's kubeconfig has no more permissions than its token
-            proxy = ApiProxy.before(
-                    installation.operator() == null ? cluster.kubeconfig() : account.kubeconfig(cluster.kubeconfig()));
+            String token = account.token();
+            // the proxy acts as the account, so its client certificate has no more permissions than the token
+            proxy = ApiProxy.before(writeKubeconfig(folder.resolve("account-kubeconfig"), token));
             parts.<Closeable>register(proxy::close);
             proxy.serveExec(cluster.client().api(), cluster.node().connections());
-            String kubeconfig =
-                    proxy.kubeconfig().replace("namespace: default", "namespace: " + installation.namespace());
+            String kubeconfig = Account.useToken(
+                    proxy.kubeconfig().replace("namespace: default", "namespace: " + installation.namespace()), token);
             Duration timeout = scenario.waits().timeout();
-            code = parts.register(new TestCode(cluster.kubeconfig(), timeout));
+            Path ofTest = launch.test() == null
+                    ? cluster.kubeconfig()
+                    : writeKubeconfig(folder.resolve("test-kubeconfig"), account.administratorToken());
+            code = parts.register(new TestCode(ofTest, timeout));
             Launch prepared = code.prepare(launch);
             JvmLaunch inJvm = launch.inJvm();
             if (inJvm != null) {
@@ -83,6 +87,10 @@ final class Testbed implements Closeable {
             parts.close();
             throw e;
         }
+    }
+
+    private Path writeKubeconfig(Path file, String token) throws IOException {
+        return Files.writeString(file, Account.useToken(Files.readString(cluster.kubeconfig()), token));
     }
 
     /** Creates what must exist before the operator starts. */

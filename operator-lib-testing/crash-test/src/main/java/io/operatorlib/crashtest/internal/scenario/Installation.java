@@ -31,8 +31,8 @@ public record Installation(
         @Nullable ServingCertificate certificate,
         List<String> notes) {
 
-    /** The account and its binding for an operator without an install manifest. */
-    public static final String ADMINISTRATOR = "crash-test-operator";
+    /** The account and its binding for an operator without an install manifest, and for steps and checks in Java. */
+    public static final ResourceKey ADMINISTRATOR = new ResourceKey("kube-system", "crash-test-operator");
 
     /** The default of controller-runtime. */
     private static final int WEBHOOK_PORT = 9443;
@@ -44,9 +44,7 @@ public record Installation(
 
     /** Without an install manifest, this is an administrator's account. */
     public ResourceKey account() {
-        return operator == null
-                ? new ResourceKey("kube-system", ADMINISTRATOR)
-                : new ResourceKey(namespace, operator.account());
+        return operator == null ? ADMINISTRATOR : new ResourceKey(namespace, operator.account());
     }
 
     /**

@@ -1,4 +1,6 @@
 command: [kopf, run, --all-namespaces, --verbose, status.py]
 setup: [crd.yaml]
+proveSteps: true
 steps:
   - apply: gadget.yaml
+  - wait: Gadget/a status.phase=Ready

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  *         .setup(Path.of("k8s/crd.yaml"))
  *         .apply(Path.of("k8s/shop.yaml")).waitFor("Shop/a condition=Ready")
  *         .delete(Path.of("k8s/shop.yaml"))
+ *         .proveSteps()
  *         .trials();
  * }</pre>
  *
@@ -191,6 +192,16 @@ public final class CrashTests {
     public CrashTests check(String name, ThrowingConsumer<Run> assertion) {
         scenario.check(name, adapt(assertion));
         return this;
+    }
+
+    /**
+     * Fails the test unless the runs without faults prove every step. A step is proven by a {@linkplain #waitFor wait} or a
+     * {@linkplain #check check} that was false before it, so a check may also be called before its step. A
+     * {@linkplain #delete deletion} is proven when its objects are gone. Without this call, the result only names the
+     * unproven steps.
+     */
+    public CrashTests proveSteps() {
+        return set("proveSteps", "true");
     }
 
     /**

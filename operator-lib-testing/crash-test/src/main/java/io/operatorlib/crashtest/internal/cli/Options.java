@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
                 + " and reports the faults that leave a wrong state.%n",
         footer = {
             "%nExample:",
-            "  crash-test ./bin/manager --install install.yaml --apply db.yaml --delete db.yaml",
+            "  crash-test ./bin/manager --install install.yaml --prove-steps \\",
+            "    --apply db.yaml --wait 'Database/db condition=Ready' --delete db.yaml",
             "%nA scenario file with the key upgrade tests an upgrade from an earlier release instead.",
             "%nExit codes: 0 no wrong state, 1 wrong states, 2 the test could not be carried out."
         })
@@ -243,6 +244,14 @@ final class Options {
     @Option(order = 27, names = "--user-actions", description = "Also try what users do, such as deleting a child.")
     void userActions(boolean wanted) {
         settings.addProperty("userActions", wanted);
+    }
+
+    @Option(
+            order = 28,
+            names = "--prove-steps",
+            description = "Require a wait for each step that is false before the step, and that deletions end.")
+    void proveSteps(boolean wanted) {
+        settings.addProperty("proveSteps", wanted);
     }
 
     /** The base of the settings' relative paths. */

@@ -13,6 +13,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.testing.cluster.LocalNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,32 @@ public final class StepPlayer {
     /** What is there instead, for example {@code Gadget/default/a has status.phase=Failed}. */
     public String explain(Step step) {
         return String.join("; ", mismatches(step).values());
+    }
+
+    /** The objects that a wait names: none if their kind does not exist yet, and no list if they cannot be read. */
+    public Optional<List<JsonObject>> read(Wait wait) {
+        Target target = wait.target();
+        if (known(target).isEmpty()) {
+            client.discover();
+        }
+        try {
+            return Optional.of(known(target).isEmpty() ? List.of() : matching(target, list(kind(target))));
+        } catch (ApiException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Describes each object of a {@code delete} step that is not known to be absent. */
+    public List<String> undeleted(Step step) {
+        var left = new ArrayList<String>();
+        for (Manifest manifest : step.deletes() ? step.manifests() : List.<Manifest>of()) {
+            try {
+                client.read(manifest).ifPresent(object -> left.add(name(object) + " " + Wait.describePresence(object)));
+            } catch (ApiException e) {
+                left.add(manifest + " cannot be read: " + e.status());
+            }
+        }
+        return left;
     }
 
     private Map<String, String> mismatches(Step step) {

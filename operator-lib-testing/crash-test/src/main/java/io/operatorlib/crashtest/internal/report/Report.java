@@ -134,6 +134,11 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
     }
 
     String summary() {
+        List<Integer> unproven = results.baseline().unproven();
+        return countTrials() + (unproven.isEmpty() ? "" : " Unproven: " + scenario.describe(unproven) + ".");
+    }
+
+    private String countTrials() {
         int wrong = results.findings().size();
         int trials = results.trials().size();
         String counts = Stream.of(Verdict.values())

@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The sentences in which a report says what its test did not check. */
 final class Unchecked {
@@ -56,13 +55,8 @@ final class Unchecked {
         if (results.count(Verdict.KNOWN) > 0) {
             gaps.add("what follows a known finding in its trial");
         }
-        List<String> unstated = IntStream.range(0, scenario.steps().size())
-                .filter(at -> scenario.steps().get(at).waits().isEmpty()
-                        && scenario.steps().get(at).checks().isEmpty())
-                .mapToObj(at -> "step " + (at + 1))
-                .toList();
-        if (!unstated.isEmpty()) {
-            gaps.add("whether the state without faults is right after " + join(unstated) + "; a wait would state that");
+        if (!results.baseline().unproven().isEmpty() && !scenario.proveSteps()) {
+            gaps.add("whether the operator does its work in the unproven steps; proveSteps tells what each lacks");
         }
         gaps.add("states in the middle of a step, extra restarts of pods, and restarts in the step that creates a pod");
         gaps.add(

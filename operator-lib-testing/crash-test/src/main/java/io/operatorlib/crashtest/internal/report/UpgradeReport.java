@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest.internal.report;
 
 import io.operatorlib.crashtest.internal.run.RunResult;
+import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.upgrade.Upgrade;
 import io.operatorlib.crashtest.internal.upgrade.UpgradeResults;
 import io.operatorlib.internal.json.Durations;
@@ -10,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The reports of an upgrade test. */
 public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
@@ -58,7 +61,14 @@ public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
     private String summary() {
         String verdict =
                 !results.failures().isEmpty() ? "failed" : results.obstacle().isEmpty() ? "passed" : "is incomplete";
-        return "The upgrade test " + verdict + ", " + results.run().took().toSeconds() + " s.";
+        return "The upgrade test " + verdict + ", " + results.run().took().toSeconds() + " s."
+                + listUnproven("before", upgrade.earlier(), results.run().earlier())
+                + listUnproven("after", upgrade.today(), results.run().today());
+    }
+
+    private static String listUnproven(String when, Scenario release, @Nullable RunResult run) {
+        List<Integer> unproven = release.stepsExcept(run == null ? Set.of() : run.proven());
+        return unproven.isEmpty() ? "" : " Unproven " + when + " the upgrade: " + release.describe(unproven) + ".";
     }
 
     private Map<String, RunResult> runs() {

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Looks in a fault-free run for evidence that the operator has achieved nothing. Used by one thread.
+ * Looks in a fault-free run for evidence that the operator has achieved nothing. Used by one thread, and only for a
+ * scenario that does not require {@link StepProofs}.
  *
  * <p><b>Guarantees.</b> The evidence must hold in every step but deletions. A wait or a check in such a step, or a
  * child with a new status that names no error, counts as success: an operator may do all its work and then fail to reach a simulated
@@ -65,12 +66,12 @@ final class Achievement {
     }
 
     /**
-     * Judges a step in which the operator has settled.
+     * Judges a step, from 1, in which the operator has settled.
      *
      * @throws CannotTestException after the last step, if the operator has achieved nothing
      */
     void judge(int step) throws IOException, InterruptedException {
-        if (!works && step > 0 && !scenario.steps().get(step - 1).deletes()) {
+        if (!works && !scenario.steps().get(step - 1).deletes()) {
             evidence = findEvidence();
             // a step may apply only an input, before there is a resource
             works = evidence.isEmpty()

@@ -37,10 +37,10 @@ public record Activity(
         }
     }
 
-    /** The refused requests that did not pass validation. */
+    /** The refused requests that did not pass validation, except those for Events. */
     public List<FailedRequest> invalid() {
         return refused.stream()
-                .filter(request -> request.status() == FailedRequest.INVALID)
+                .filter(request -> request.status() == FailedRequest.INVALID && !request.concernsEvents())
                 .toList();
     }
 

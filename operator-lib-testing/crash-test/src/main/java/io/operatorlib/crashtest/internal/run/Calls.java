@@ -10,7 +10,7 @@ final class Calls {
     private static final Pattern STREAM = Pattern.compile("(exec|attach|portforward|proxy|log)(/.*)?");
 
     private static final Set<String> GROUPS_WITHOUT_EFFECT =
-            Set.of("coordination.k8s.io", "events.k8s.io", "authentication.k8s.io", "authorization.k8s.io");
+            Set.of("coordination.k8s.io", "authentication.k8s.io", "authorization.k8s.io");
 
     private Calls() {}
 
@@ -23,9 +23,12 @@ final class Calls {
     }
 
     static boolean isWork(Call call) {
-        return !call.resource().isEmpty()
-                && !GROUPS_WITHOUT_EFFECT.contains(call.group())
-                && !(call.group().isEmpty() && call.resource().equals("events"));
+        return !call.resource().isEmpty() && !GROUPS_WITHOUT_EFFECT.contains(call.group()) && !isEvent(call);
+    }
+
+    static boolean isEvent(Call call) {
+        return call.resource().equals("events")
+                && (call.group().isEmpty() || call.group().equals("events.k8s.io"));
     }
 
     static boolean isStream(Call call) {

@@ -13,6 +13,11 @@ public record FailedRequest(String operation, String target, int status) {
         return operation.contains(" customresourcedefinitions.");
     }
 
+    /** Most operators go on without their Events, so these requests are listed, but fail no test. */
+    public boolean concernsEvents() {
+        return operation.endsWith(" events") || operation.endsWith(" events.events.k8s.io");
+    }
+
     @Override
     public String toString() {
         return operation + (target.isEmpty() ? "" : " " + target) + " (status " + status + ")";

@@ -29,11 +29,16 @@ final class FailedRequests {
                 || (status == 404 && call.verb().equals("list"))) {
             unsupported.put(request, status);
         } else if (Calls.isStream(call)
-                || (Calls.isWrite(call)
+                || ((Calls.isWrite(call) || isRefusedEvent(call, status))
                         && status != 409
                         && (status != 404 || call.verb().equals("create")))) {
             refused.put(request, status);
         }
+    }
+
+    /** {@link Account} judges a missing permission, because an operator needs only one of the two APIs for Events. */
+    private static boolean isRefusedEvent(Call call, int status) {
+        return Calls.isEvent(call) && call.mutating() && status != 403;
     }
 
     List<FailedRequest> unsupported() {

@@ -36,6 +36,7 @@ public final class Run {
     private final RunPlan plan;
     private final Testbed testbed;
     private final StepPlayer player;
+    private final StepProofs proofs;
     private final Traffic traffic;
     private final Injector injector;
     private final ClusterView view;
@@ -55,6 +56,7 @@ public final class Run {
         this.testbed = testbed;
         this.traffic = traffic;
         this.player = new StepPlayer(testbed.cluster());
+        this.proofs = new StepProofs(scenario, player, testbed);
         this.injector = new Injector(plan.faults(), testbed.proxy(), traffic, testbed.operator(), cluster);
         this.view = new ClusterView(cluster, scenario.ignored());
         this.supervisor =
@@ -94,8 +96,11 @@ public final class Run {
                 cutShort = injector.keepsDown();
                 act(step);
                 symptoms.addAll(plan.isReference() ? observe(step) : test(step));
-                if (plan.isReference() && !supervisor.crashLoop()) {
-                    achievement.judge(step);
+                if (plan.isReference() && step > 0 && !supervisor.crashLoop()) {
+                    proofs.judge(step);
+                    if (!scenario.proveSteps()) {
+                        achievement.judge(step);
+                    }
                 }
                 if (symptoms.isEmpty() && hasActionAfter(step)) {
                     symptoms.addAll(playAction(snapshots));
@@ -117,6 +122,7 @@ public final class Run {
                 snapshots,
                 List.copyOf(symptoms),
                 obstacle,
+                proofs.proven(),
                 injector.injectedAll() || actionPlayed,
                 injector.mayBeAbsorbed(),
                 injector.writesBeforeFault(),
@@ -189,6 +195,9 @@ public final class Run {
         boolean down = injector.keepsDown();
         if (number > 0) {
             Step step = scenario.steps().get(number - 1);
+            if (plan.isReference()) {
+                proofs.begin(step);
+            }
             try {
                 carryOut(step);
             } catch (CannotTestException refusal) {
@@ -237,6 +246,9 @@ public final class Run {
             if (unmet(step).isEmpty()) {
                 supervisor.settle(plan.pause()); // the wait may be for an object whose changes are not watched
             }
+        }
+        if (scenario.proveSteps() && step > 0) {
+            awaitDeletion(step, begun);
         }
         awaitChecks(step, begun);
         if (plan.patientAt().test(step)) {
@@ -348,6 +360,26 @@ public final class Run {
         return symptoms.stream()
                 .filter(symptom -> !plan.usual().contains(symptom.key()))
                 .toList();
+    }
+
+    /** @param settled when the operator first settled in this step of a reference run */
+    private void awaitDeletion(int number, long settled) throws IOException, InterruptedException {
+        Step step = scenario.steps().get(number - 1);
+        for (List<String> left = player.undeleted(step);
+                !left.isEmpty() && !supervisor.crashLoop();
+                left = player.undeleted(step)) {
+            if (Supervisor.since(settled).compareTo(scenario.waits().timeout()) > 0) {
+                throw new CannotTestException("without any fault, " + scenario.describe(number) + " did not end within "
+                        + Durations.format(scenario.waits().timeout()) + ": " + String.join("; ", left)
+                        + ". If the operator needs more time, raise --timeout."
+                        + Logs.excerpt(testbed.operator().log()));
+            }
+            supervisor.settle(plan.pause());
+            recoveredAfter(Supervisor.since(settled));
+            if (player.undeleted(step).isEmpty()) {
+                supervisor.settle(plan.pause()); // the garbage collector may only have begun
+            }
+        }
     }
 
     /** @param settled when the operator first settled in this step of a reference run */

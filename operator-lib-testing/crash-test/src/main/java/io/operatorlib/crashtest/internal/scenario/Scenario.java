@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A validated test description.
  *
+ * @param proveSteps whether an unproven step is an error
  * @param pairs how many pairs of faults are tried
  * @param repeat how many more fault-free runs are checked like runs with a fault
  * @param attempts how often a replay is repeated while the state is right
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Scenario(
         Launch launch,
         List<Step> steps,
+        boolean proveSteps,
         Containers containers,
         Set<FaultKind> faults,
         int pairs,
@@ -51,9 +55,22 @@ public record Scenario(
                 .orElseGet(() -> KindRef.pluralOf(kind));
     }
 
+    /** The same scenario with other steps, which need no proof. */
     public Scenario withSteps(List<Step> others) {
         return new Scenario(
-                launch, others, containers, faults, pairs, repeat, attempts, known, ignored, waits, parallel, assets);
+                launch,
+                others,
+                false,
+                containers,
+                faults,
+                pairs,
+                repeat,
+                attempts,
+                known,
+                ignored,
+                waits,
+                parallel,
+                assets);
     }
 
     /** For example {@code step 1 (apply db.yaml)}. */
@@ -62,6 +79,19 @@ public record Scenario(
             return "step 0 (start of the operator)";
         }
         return "step " + number + " (" + steps.get(number - 1).describe() + ")";
+    }
+
+    /** For example {@code step 1 (apply db.yaml), step 3 (delete db.yaml)}. */
+    public String describe(List<Integer> numbers) {
+        return numbers.stream().map(this::describe).collect(Collectors.joining(", "));
+    }
+
+    /** The numbers of all steps but these, from 1. */
+    public List<Integer> stepsExcept(Set<Integer> numbers) {
+        return IntStream.rangeClosed(1, steps.size())
+                .boxed()
+                .filter(step -> !numbers.contains(step))
+                .toList();
     }
 
     /** @throws CannotTestException if a fault of these trials cannot happen here */

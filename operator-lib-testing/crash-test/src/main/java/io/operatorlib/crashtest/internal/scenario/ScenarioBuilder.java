@@ -27,6 +27,7 @@ public final class ScenarioBuilder {
             "quiet",
             "patience",
             "userActions",
+            "proveSteps",
             "timeout",
             "parallel",
             "pairs",

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioReader {
     private static final List<String> KEYS = Stream.of(
                     Launch.KEYS,
-                    List.of("setup", "steps", "upgrade"),
+                    List.of("setup", "steps", "proveSteps", "upgrade"),
                     Containers.KEYS,
                     List.of(
                             "faults",
@@ -96,6 +96,7 @@ public final class ScenarioReader {
         return new Scenario(
                 launch,
                 steps,
+                flag("proveSteps"),
                 Containers.read(settings),
                 faults(),
                 settings.number("pairs", 0, 0, MAX_RUNS),

@@ -5,6 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.state.Glob;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -72,16 +74,33 @@ public record Wait(String text, Target target, Check check, String subject, Stri
                 : objects.stream().allMatch(object -> mismatch(object).isEmpty());
     }
 
+    /**
+     * Whether this wait, which holds after a step, was false before it. A wait is about the present objects at their present
+     * generations. So an object that has been replaced did not meet it, and neither did a condition for an earlier spec.
+     *
+     * @param before all objects that matched the target before the step
+     * @param after those that match it now
+     */
+    public boolean wasFalse(List<JsonObject> before, List<JsonObject> after) {
+        var generations = new HashMap<String, Long>();
+        after.forEach(object -> generations.put(Json.uid(object), Json.number(0, object, "metadata", "generation")));
+        var lasting = new ArrayList<JsonObject>();
+        for (JsonObject object : before) {
+            Long generation = generations.get(Json.uid(object));
+            if (generation != null) {
+                JsonObject copy = object.deepCopy();
+                Json.object(copy, "metadata").addProperty("generation", generation);
+                lasting.add(copy);
+            }
+        }
+        return !holds(before) || !holds(lasting);
+    }
+
     /** What an object has instead, for example {@code has status.phase=Failed}; empty if it is as expected. */
     public Optional<String> mismatch(JsonObject object) {
         return switch (check) {
             case EXISTS -> Optional.empty();
-            case DELETED ->
-                Optional.of(
-                        Json.text(object, "metadata", "deletionTimestamp").isEmpty()
-                                ? "exists"
-                                : "is being deleted, with the finalizers "
-                                        + Json.list(object, "metadata", "finalizers"));
+            case DELETED -> Optional.of(describePresence(object));
             case CONDITION -> conditionMismatch(object);
             case FIELD -> {
                 String found = at(object, subject).findFirst().map(Wait::plain).orElse("");
@@ -94,6 +113,13 @@ public record Wait(String text, Target target, Check check, String subject, Stri
                         : Optional.of(secret ? "has another " + subject : "has " + subject + "=" + shortened(found));
             }
         };
+    }
+
+    /** The state of an object that should be gone. */
+    public static String describePresence(JsonObject object) {
+        return Json.text(object, "metadata", "deletionTimestamp").isEmpty()
+                ? "exists"
+                : "is being deleted, with the finalizers " + Json.list(object, "metadata", "finalizers");
     }
 
     private Optional<String> conditionMismatch(JsonObject object) {

@@ -169,6 +169,7 @@ public final class Baseline {
             return "";
         }
         return shown().activity().refused().stream()
+                .filter(request -> !request.concernsEvents())
                 .filter(request ->
                         runs.stream().allMatch(run -> run.activity().refused().contains(request)))
                 .findFirst()
@@ -240,6 +241,15 @@ public final class Baseline {
                 .filter(write -> run.activity().count(write) == 0
                         && runs.stream().allMatch(usual -> usual.activity().count(write) > 0))
                 .map(Write::toString)
+                .toList();
+    }
+
+    /** The steps that at least one of the runs has not proven. */
+    public List<Integer> unproven() {
+        return runs.stream()
+                .flatMap(run -> scenario.stepsExcept(run.proven()).stream())
+                .distinct()
+                .sorted()
                 .toList();
     }
 

@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
@@ -61,6 +62,7 @@ class SearchTest {
         return new Scenario(
                 read.launch(),
                 List.of(),
+                false,
                 read.containers(),
                 new TreeSet<>(List.of(kinds)),
                 pairs,
@@ -100,6 +102,7 @@ class SearchTest {
                 List.of(end),
                 symptoms,
                 "",
+                Set.of(),
                 !phase.equals("missed"),
                 phase.equals("absorbed"),
                 0,
@@ -109,7 +112,9 @@ class SearchTest {
                         List.of(),
                         false,
                         List.of(),
-                        phase.equals("refused") ? List.of(new FailedRequest("create pods", "", 422)) : List.of(),
+                        phase.startsWith("refused ")
+                                ? List.of(new FailedRequest(phase.replace("refused", "create"), "", 422))
+                                : List.of(),
                         List.of(new Activity.Event(0, Duration.ZERO, phase, "")),
                         phase));
     }
@@ -192,8 +197,19 @@ class SearchTest {
 
     @Test
     void anOperatorWhoseWriteIsAlwaysRefusedIsNotTested() throws InterruptedException {
-        assertThat(search(scenario(0, FaultKind.CONFLICT), plan -> "refused").obstacle())
+        assertThat(search(scenario(0, FaultKind.CONFLICT), plan -> "refused pods")
+                        .obstacle())
                 .contains("never succeeds: create pods");
+    }
+
+    @Test
+    void eventsThatAreAlwaysRefusedAreListedButFailNoTest() throws InterruptedException {
+        Scenario scenario = scenario(0, FaultKind.CONFLICT);
+        Results results = search(scenario, plan -> "refused events");
+
+        assertThat(results.complete()).isTrue();
+        assertThat(new Report(scenario, results, List.of("crash-test")).text())
+                .contains("Always refused, even without faults: create events (status 422)");
     }
 
     @Test

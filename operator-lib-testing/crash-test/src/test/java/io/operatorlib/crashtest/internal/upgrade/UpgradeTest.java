@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.crashtest.internal.report.UpgradeReport;
 import io.operatorlib.crashtest.internal.run.Activity;
 import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.RunResult;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,6 +110,7 @@ class UpgradeTest {
                 Collections.nCopies(2, Snapshot.of(List.of())),
                 List.of(symptoms),
                 "",
+                Set.of(),
                 true,
                 false,
                 0,
@@ -150,10 +153,22 @@ class UpgradeTest {
     @Test
     void aWriteThatHasBecomeInvalidFails() {
         refused = List.of(
-                new FailedRequest("patch deployments.apps", "", 422), new FailedRequest("create pods/exec", "", 404));
+                new FailedRequest("patch deployments.apps", "", 422),
+                new FailedRequest("create pods/exec", "", 404),
+                new FailedRequest("create events", "", 422));
         assertThat(judge("{ignore: [Secret]}", 1).failures())
                 .extracting(UpgradeResults.Failure::key)
                 .containsExactly("refused: patch deployments.apps (status 422)");
+    }
+
+    @Test
+    void theFirstLineNamesTheUnprovenStepsOfBothReleases() {
+        String text = new UpgradeReport(read("{}"), judge("{ignore: [Secret]}", 1)).text();
+
+        assertThat(text.lines().findFirst().orElseThrow())
+                .contains(
+                        "Unproven before the upgrade: step 1 (apply gadget-1.yaml).",
+                        "Unproven after the upgrade: step 1 (apply gadget-2.yaml).");
     }
 
     @Test

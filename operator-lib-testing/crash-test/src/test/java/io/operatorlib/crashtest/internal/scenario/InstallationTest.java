@@ -97,6 +97,16 @@ class InstallationTest {
     }
 
     @Test
+    void aWebhookAtAPortThatNoContainerOfItsPodDeclaresIsTheOperators() throws IOException {
+        String manifest = CHART.replace("{name: sidecar, ports: [{containerPort: 6443}]}", "{name: sidecar}");
+
+        assertThat(read(manifest, "install: m, container: manager")
+                        .installation()
+                        .webhooks())
+                .hasToString("[webhook own, webhook side]");
+    }
+
+    @Test
     void anEmptySecretIsLeftToTheOperator() throws IOException {
         String manifest = CHART + "---\n{apiVersion: v1, kind: Secret, metadata: {name: serving}}";
         Installation installation =

@@ -34,12 +34,7 @@ final class Strategies {
     boolean unconditional(ServedKind kind) {
         return !kind.custom()
                 && switch (kind.kind()) {
-                    case "Lease",
-                            "CustomResourceDefinition",
-                            "PodDisruptionBudget",
-                            "StorageClass",
-                            "PriorityClass",
-                            "EndpointSlice" -> false;
+                    case "Lease", "CustomResourceDefinition", "PodDisruptionBudget" -> false;
                     default -> true;
                 };
     }

@@ -62,10 +62,13 @@ public final class MissedEvents {
         var points = new ArrayList<InjectionPoint>();
         List<String> events = faultFree.watchEvents.untilEnd();
         int before = faultFree.watchEvents.before();
+        int beforeDeletion = Math.min(faultFree.kernel.stages().eventsBeforeLastStage(), events.size());
         for (int event = before + 1; event <= events.size(); event++) {
+            // the final deletion would hide what a stale restart has damaged
+            int last = event <= beforeDeletion ? beforeDeletion : events.size();
             for (var way : ways.apply(event)) {
                 int restart = event + (way == BlindSpot.Way.STALE_SOON ? SOON : LATER);
-                points.add(new BlindSpot(event, way, way.stale() ? Math.min(restart, events.size()) : 0));
+                points.add(new BlindSpot(event, way, way.stale() ? Math.min(restart, last) : 0));
             }
         }
         return new InjectionRuns.Moments(events, before, points);

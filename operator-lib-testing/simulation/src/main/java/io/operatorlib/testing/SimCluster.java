@@ -11,6 +11,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorInternals;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.conversion.Conversion;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -91,6 +92,7 @@ public final class SimCluster {
     boolean programsReadOnly;
     boolean dropsUnknownFields;
     boolean collects;
+    List<Conversion<?, ?>> conversions = List.of();
     final Set<String> byWorkloads = new HashSet<>();
     UnaryOperator<String> readFilter = UnaryOperator.identity();
     BiFunction<ApiRequest, ApiWatch, ApiWatch> watchFilter = (request, watch) -> watch;
@@ -158,6 +160,7 @@ public final class SimCluster {
         var installation = new SimInstallation(definition);
         var cluster = new SimCluster(sim, installation.account());
         installation.install(cluster.server);
+        cluster.conversions = definition.conversions();
         cluster.operator(
                 ports -> new OperatorInternals(operator.apply(ports)).start(ports.environment()),
                 request -> !definition.elects() || !request.path().contains("/leases"));

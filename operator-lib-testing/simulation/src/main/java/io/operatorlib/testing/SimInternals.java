@@ -2,13 +2,17 @@ package io.operatorlib.testing;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.conversion.Conversion;
 import io.operatorlib.internal.InternalApi;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.Tracing;
+import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Findings;
 import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.SimCallers;
+import io.operatorlib.testing.internal.Stages;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -65,6 +69,21 @@ public final class SimInternals {
         /** The effects of the operator by their steps. */
         public static Journal journal(Sim sim) {
             return sim.kernel.journal();
+        }
+
+        /** What the run knows of external systems. */
+        public static ExternalSystems external(Sim sim) {
+            return sim.kernel.external();
+        }
+
+        /** The stages of the run. */
+        public static Stages stages(Sim sim) {
+            return sim.kernel.stages();
+        }
+
+        /** The conversions of an operator that {@link SimCluster#running} has installed. */
+        public static List<Conversion<?, ?>> conversions(SimCluster cluster) {
+            return cluster.conversions;
         }
 
         /** Like {@link Sim#note}, for the beginning of a fault. */

@@ -10,6 +10,8 @@ import io.operatorlib.testing.internal.api.Effects;
 import io.operatorlib.testing.internal.api.Network;
 import io.operatorlib.testing.internal.api.SimKubeApi;
 import io.operatorlib.testing.internal.api.WatchEventLog;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -61,15 +63,33 @@ public final class SimPorts {
     }
 
     /**
-     * Calls an external system without changing it. Other threads run first.
+     * Calls an external system without changing it. Other threads run first. During a simulated outage, the call throws
+     * an {@code UncheckedIOException}.
      *
      * @param what the call's name in the event log
      */
     public <R> R call(String what, Supplier<R> body) {
+        return call(what, body, () -> new UncheckedIOException(new IOException("the external system is down")));
+    }
+
+    /**
+     * Like {@link #call(String, Supplier)}, with the exception of your client.
+     *
+     * @param what the call's name, with the name of what it reads
+     * @param body must change nothing, because checks repeat it to see what a deletion has left behind
+     * @param noReply makes the exception for an outage, as for {@link #effect}
+     */
+    public <R> R call(String what, Supplier<R> body, Supplier<? extends RuntimeException> noReply) {
         kernel.enter(process);
         kernel.pass();
         kernel.log(what, 0);
+        if (process.isOperator() && kernel.external().refusesRead()) {
+            throw refuse(what, noReply);
+        }
         R answer = body.get();
+        if (process.isOperator()) {
+            kernel.external().recordRead(what, body, answer);
+        }
         effects.read(what, answer);
         return answer;
     }
@@ -78,7 +98,7 @@ public final class SimPorts {
      * Makes a call that can change an external system. Other threads run first, and a fault can be injected.
      *
      * @param what the call's name in the event log and in reports
-     * @param noReply makes the exception for a lost reply, after which the caller does not know whether the call succeeded.
+     * @param noReply makes the exception for an outage or a lost reply, after which the caller does not know whether the call succeeded.
      *     Use the exception of your client, or an {@code UncheckedIOException}: one of {@code java.lang} or {@code
      *     java.util} that escapes from the operator's code counts as a bug
      */
@@ -86,6 +106,15 @@ public final class SimPorts {
         kernel.enter(process);
         effects.tries(what);
         kernel.pass();
+        if (process.isOperator() && kernel.external().refusesWrite()) {
+            throw refuse(what, noReply);
+        }
         return effects.performExternal(process, what, body, noReply);
+    }
+
+    private RuntimeException refuse(String what, Supplier<? extends RuntimeException> noReply) {
+        kernel.noteFault("outage: " + what);
+        kernel.disturbed();
+        return noReply.get();
     }
 }

@@ -18,6 +18,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.guard.SpecGuard;
 import io.operatorlib.internal.engine.inference.Inference;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
@@ -89,6 +90,9 @@ final class KeyReconciler<S, T> {
         this.context = context;
         this.state = state;
         this.scheduler = context.scheduler;
+        if (scheduler instanceof StepListener listener) {
+            listener.controllerBuilt(kind.kind(), context.settings.of(kind).readyDespite());
+        }
         boolean shortcuts = !context.settings.has(kind, EngineSettings.Flag.NO_SHORTCUTS);
         // no event tells of a change of an object that is looked up
         this.skipsUnreadChanges = shortcuts

@@ -9,8 +9,10 @@ import io.operatorlib.testing.MissedEvents;
 import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.chaos.FaultFreeRuns.Timing;
+import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
+import io.operatorlib.testing.internal.RunningCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +36,8 @@ import org.immutables.value.Value;
 
 /**
  * The test runner that injects faults into a {@link ChaosScenario}, in a simulated cluster and in virtual time. A
- * {@link ChaosTest} gets the runner as its parameter. An immutable value: each setting returns a new runner.
+ * {@link ChaosTest} gets the runner as its parameter. An immutable value: each setting returns a new runner. {@link Checks} runs
+ * all of its checks, and more, with one call.
  *
  * <pre>{@code
  * chaos.crashPoints(scenario).orThrow();  // crashes the operator before and after each write
@@ -60,6 +63,10 @@ public final class Chaos {
 
     /** The system property with the file of a schedule, for the scenario in {@link #REPLAY}, or without that for all. */
     public static final String SCHEDULE = "operatorlib.chaos.schedule";
+
+    // what follows a scenario's name in the replay option of these checks
+    static final String FRESH_STARTS = "/fresh-starts";
+    static final String OVERTAKING_EDITS = "/overtaking-edits";
 
     /** How often faults of the operator are drawn, relative to others: they can hit many more moments. */
     private static final int OPERATOR_WEIGHT = 3;
@@ -235,7 +242,7 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed
      */
     public ChaosReport freshStarts(ChaosScenario<?> scenario) {
-        var check = new Check<>(scenario + "/fresh-starts", scenario, List.of(Timing.BEFORE_START));
+        var check = new Check<>(scenario + FRESH_STARTS, scenario, List.of(Timing.BEFORE_START));
         return playEach(check, () -> EditSchedules.sequences(scenario));
     }
 
@@ -246,7 +253,7 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed
      */
     public ChaosReport overtakingEdits(ChaosScenario<?> scenario) {
-        var check = new Check<>(scenario + "/overtaking-edits", scenario, List.of(Timing.SETTLED));
+        var check = new Check<>(scenario + OVERTAKING_EDITS, scenario, List.of(Timing.SETTLED));
         return playEach(check, () -> EditSchedules.overtaking(scenario));
     }
 
@@ -266,7 +273,7 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed; it describes the first failure beside each neighbour
      */
     public ChaosReport neighbours(ChaosScenario<?> scenario) {
-        return new TrialRuns<>(scenario, TrialSet.ofNeighbours(), settings.every(), settings.folder()).play();
+        return trials(scenario, TrialSet.ofNeighbours()).play();
     }
 
     /**
@@ -283,16 +290,23 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed; it describes the first failure of each action
      */
     public ChaosReport userActions(ChaosScenario<?> scenario) {
-        return new TrialRuns<>(scenario, TrialSet.ofUserActions(), settings.every(), settings.folder()).play();
+        return trials(scenario, TrialSet.ofUserActions()).play();
     }
 
-    private ChaosReport playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
+    <W> TrialRuns<W> trials(ChaosScenario<W> scenario, TrialSet set) {
+        return new TrialRuns<>(scenario, set, settings.every(), settings.folder());
+    }
+
+    ChaosReport playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
         var all = replayedSeed(check.name())
                 .flatMap(seed -> storedSchedule(check.scenario()))
                 .map(List::of)
                 .orElseGet(schedules);
+        int every = check.scenario().wholeLife().isPresent()
+                ? Integer.getInteger(InjectionRuns.EVERY, settings.every())
+                : settings.every();
         var runs = IntStream.range(0, all.size())
-                .filter(i -> i % settings.every() == 0)
+                .filter(i -> i % every == 0)
                 .mapToObj(i -> new Run(EditSchedules.SEED, all.get(i)));
         return playAll(check, runs.toList());
     }
@@ -351,6 +365,7 @@ public final class Chaos {
     static void inParallel(int count, IntPredicate run) {
         var scheduler = new RealScheduler();
         var next = new AtomicInteger();
+        Runnable progress = RunningCheck.countRuns(count);
         var workers = new ArrayList<Scheduler.Task>();
         var deaths = new ConcurrentLinkedQueue<Throwable>();
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
@@ -360,6 +375,7 @@ public final class Chaos {
                         if (!run.test(number)) {
                             next.set(count);
                         }
+                        progress.run();
                     } catch (Throwable e) {
                         deaths.add(e);
                         next.set(count);

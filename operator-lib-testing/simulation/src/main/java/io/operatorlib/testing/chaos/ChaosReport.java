@@ -54,6 +54,11 @@ public record ChaosReport(
         return workload;
     }
 
+    /** The subjects in the last line of the table. */
+    String notChecked() {
+        return table.substring(table.lastIndexOf(NOT_CHECKED) + NOT_CHECKED.length());
+    }
+
     /** The last line of a table. */
     static String formatNotChecked(Collection<String> subjects) {
         return "\n" + NOT_CHECKED + String.join("; ", subjects);

@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import com.google.common.collect.BiMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -42,11 +44,11 @@ import org.immutables.value.Value;
  *         .given(WEBSITE, "hello", new WebsiteSpec("Hello", "It works."))
  *         .edit("another title", WEBSITE, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
  *         .eventually("the page exists", cluster -> cluster.get(V1ConfigMap.class, "hello-page").isPresent());
- * chaos.play(scenario);
+ * return Checks.V0_4.tests(scenario);
  * }</pre>
  *
  * <p>Every scenario has common faults, such as a crash of the operator. Add your own with {@link #fault(Fault)}.
- * {@link ChaosTest} shows a whole test.
+ * {@link Checks} shows a whole test.
  *
  * <p>Every run calls the functions of a scenario again, and several runs can be in progress at once: the functions must
  * not share mutable state.
@@ -93,6 +95,10 @@ public final class ChaosScenario<W> {
         abstract List<Consumer<W>> cleanups();
 
         abstract Map<Enum<?>, String> switchedOff();
+
+        abstract Set<String> inexpressible();
+
+        abstract Optional<WholeLife<W>> wholeLife();
 
         @Value.Default
         Exclusions exclusions() {
@@ -344,7 +350,7 @@ public final class ChaosScenario<W> {
      * Leaves a field, and everything in it, out of the comparison of final states. For values that depend on the past by
      * design, such as a history or an ID that an external service counts.
      *
-     * @param resource the plural, with or without its group, such as {@code "configmaps"}
+     * @param resource the plural, with or without its group, such as {@code "configmaps"}; or {@code "polls"} for polled state
      * @param path the field as reports name it, such as {@code "status.history"}; {@code *} is any text
      */
     public ChaosScenario<W> ignoreField(String resource, String path) {
@@ -378,6 +384,25 @@ public final class ChaosScenario<W> {
      */
     public ChaosScenario<W> withoutUserAction(UserAction action, String reason) {
         return switchOff(action, "user action", reason);
+    }
+
+    /**
+     * Leaves one of the {@link Checks} out.
+     *
+     * @param check the name of its test, such as {@code "renames"}
+     * @param reason why the operator need not pass it; the log repeats it
+     */
+    public ChaosScenario<W> withoutCheck(String check, String reason) {
+        return switchOff(CheckName.parse(check), "check", reason);
+    }
+
+    /**
+     * Declares a field that another version of the resource cannot express, for the check {@code conversions} of {@link Checks}.
+     *
+     * @param field as the failure names it, such as {@code "spec.ttl of v2 in v1"}
+     */
+    public ChaosScenario<W> inexpressible(String field) {
+        return new ChaosScenario<>(parts.withInexpressible(Sets.union(parts.inexpressible(), Set.of(field))));
     }
 
     private ChaosScenario<W> switchOff(Enum<?> kind, String noun, String reason) {
@@ -425,6 +450,19 @@ public final class ChaosScenario<W> {
             action.accept(sim, cluster(world));
             return world;
         }));
+    }
+
+    /** Present if the scenario runs under {@link Checks}. */
+    Optional<WholeLife<W>> wholeLife() {
+        return parts.wholeLife();
+    }
+
+    ChaosScenario<W> withWholeLife(WholeLife<W> life) {
+        return new ChaosScenario<>(parts.withWholeLife(life));
+    }
+
+    Set<String> inexpressibleFields() {
+        return parts.inexpressible();
     }
 
     Optional<String> whyWithout(Enum<?> kind) {
@@ -496,12 +534,20 @@ public final class ChaosScenario<W> {
         return parts.expectations().stream().map(Named::name).collect(Collectors.joining("; "));
     }
 
-    /** The names of the expectations that are not true now. */
+    /** The names of the expectations that are false now, or throw. */
     List<String> unmet(W world) {
         return parts.expectations().stream()
-                .filter(expectation -> !expectation.value().test(world))
+                .filter(expectation -> !holds(expectation.value(), world))
                 .map(Named::name)
                 .toList();
+    }
+
+    private boolean holds(Predicate<W> expectation, W world) {
+        try {
+            return expectation.test(world);
+        } catch (RuntimeException | AssertionError e) {
+            return false; // it reads a resource that is gone
+        }
     }
 
     boolean isAsExpected(W world) {

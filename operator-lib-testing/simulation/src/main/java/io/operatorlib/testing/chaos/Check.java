@@ -25,6 +25,7 @@ final class Check<W> {
     private final List<FaultFreeRuns<W>> edited;
     private final List<FaultFreeRuns<W>> fresh;
     private final FaultFreeRuns<W> settled;
+    private final boolean onlyOutdated;
 
     /**
      * @param name selects this check in a replay
@@ -32,15 +33,21 @@ final class Check<W> {
      *     Timing#BEFORE_START} if that is listed
      */
     Check(String name, ChaosScenario<W> scenario, List<Timing> timings) {
+        this(name, scenario, timings, /* onlyOutdated= */ false);
+    }
+
+    /** @param onlyOutdated whether a field may differ from a fresh start, unless it still has the value from before the edits */
+    Check(String name, ChaosScenario<W> scenario, List<Timing> timings, boolean onlyOutdated) {
+        this.onlyOutdated = onlyOutdated;
         this.name = name;
         this.scenario = scenario;
-        this.settled = new FaultFreeRuns<>(scenario, Timing.SETTLED);
+        this.settled = FaultFreeRuns.of(scenario, Timing.SETTLED);
         this.edited = timings.stream()
                 .filter(timing -> timing != Timing.BEFORE_START)
-                .map(timing -> timing == Timing.SETTLED ? settled : new FaultFreeRuns<>(scenario, timing))
+                .map(timing -> timing == Timing.SETTLED ? settled : FaultFreeRuns.of(scenario, timing))
                 .toList();
         this.fresh = timings.contains(Timing.BEFORE_START)
-                ? List.of(new FaultFreeRuns<>(scenario, Timing.BEFORE_START))
+                ? List.of(FaultFreeRuns.of(scenario, Timing.BEFORE_START))
                 : List.of();
         if (!fresh.isEmpty() && scenario.setup().isEmpty()) {
             throw new IllegalArgumentException("scenario \"" + scenario + "\" cannot be compared with a fresh start:"
@@ -69,7 +76,19 @@ final class Check<W> {
                 differences(edited, edits, exact ? end::createdOtherwise : end::createdTooMany));
         if (!edited.isEmpty()) {
             requireSameHistory(end, edits);
+            if (scenario.whyWithout(CheckName.FRESH_STARTS).isEmpty()
+                    && !end.polled().equals(edited.get(0).first(edits).polled())) {
+                requireCurrentExternalState(end, edits);
+            }
         }
+    }
+
+    private void requireCurrentExternalState(EndState end, List<String> edits) {
+        scenario.wholeLife()
+                .ifPresent(life -> require(
+                        Invariants.SAME_AS_FRESH,
+                        "an edit has not reached the external system, as a fresh start with the final spec shows",
+                        life.findOutdated(end.polled(), edits)));
     }
 
     /** Whether a state passes {@link #requireAsWithoutFaults}. */
@@ -151,13 +170,17 @@ final class Check<W> {
         require(
                 Invariants.SAME_AS_FRESH,
                 "the final state differs from a fresh start with the final spec",
-                differences(
-                        fresh,
-                        edits,
-                        runs -> end.withoutHistory()
-                                .differences(runs.stream()
-                                        .map(EndState::withoutHistory)
-                                        .toList())));
+                differences(fresh, edits, runs -> compareWithFresh(end.withoutHistory(), runs)));
+        if (!fresh.isEmpty()) {
+            requireCurrentExternalState(end, edits);
+        }
+    }
+
+    private List<String> compareWithFresh(EndState end, List<EndState> runs) {
+        List<EndState> expected = runs.stream().map(EndState::withoutHistory).toList();
+        return onlyOutdated
+                ? end.findOutdatedFields(expected, fresh.get(0).first(List.of()))
+                : end.differences(expected);
     }
 
     /** The selected fields that differ between two states of a run. The first state is the result of these edits. */

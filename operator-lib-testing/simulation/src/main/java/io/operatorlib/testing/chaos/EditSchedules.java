@@ -26,6 +26,10 @@ final class EditSchedules {
 
     private EditSchedules() {}
 
+    static Schedule single(String edit) {
+        return new Schedule(List.of(edit(EDIT_AT, edit)));
+    }
+
     /** Each edit, each ordered pair of edits, and all in their order. The operator has time to finish each. */
     static List<Schedule> sequences(ChaosScenario<?> scenario) {
         var edits = editsOf(scenario, 1);

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -47,7 +48,8 @@ record EndState(
         Map<String, Integer> created,
         Map<String, Set<String>> recreated,
         Passwords passwords,
-        StalePods pods) {
+        StalePods pods,
+        PolledState polled) {
     /** Resources that change all the time. */
     static final Set<String> IGNORED = Set.of("events", "leases");
 
@@ -56,7 +58,7 @@ record EndState(
             .thenComparing(difference -> difference.field().path());
 
     /** The current state of a cluster. */
-    static EndState of(SimCluster cluster, Exclusions excluded, SettingsHistory history) {
+    static EndState of(SimCluster cluster, Exclusions excluded, SettingsHistory history, PolledState polled) {
         var objects = new HashMap<ObjectId, Map<String, Value>>();
         var uids = new HashSet<String>();
         var owners = new HashMap<ObjectId, Set<String>>();
@@ -85,7 +87,8 @@ record EndState(
         cluster.takenAway().forEach((resource, count) -> created.merge(resource, -count, Integer::sum));
         created.keySet().removeIf(resource -> IGNORED.contains(resource.replaceFirst("[.].*", "")));
         created.keySet().removeIf(excluded::hasObjectsOf);
-        return new EndState(new State(objects), created, recreated(cluster), history.passwords(), history.pods());
+        return new EndState(
+                new State(objects), created, recreated(cluster), history.passwords(), history.pods(), polled);
     }
 
     private static Map<String, Set<String>> recreated(SimCluster cluster) {
@@ -148,6 +151,29 @@ record EndState(
                 .toList();
     }
 
+    /** The fields that differ from the expected states, because they are still as in a former state. */
+    List<String> findOutdatedFields(List<EndState> expected, EndState former) {
+        return new Consensus(expected.stream().map(EndState::state).toList())
+                .differences(state).stream()
+                        .sorted(BY_FIELD)
+                        .map(Difference::field)
+                        .filter(field -> find(field).isPresent() && find(field).equals(former.find(field)))
+                        .map(field -> field + " has kept its former value")
+                        .toList();
+    }
+
+    private Optional<Value> find(Field field) {
+        return Optional.ofNullable(state.objects().get(field.object())).map(fields -> fields.get(field.path()));
+    }
+
+    /** Whether another state has as many objects, and its conditions have the same statuses. */
+    boolean worksLike(EndState other) {
+        return remaining().equals(other.remaining())
+                && findChangedFields(
+                                List.of(other), field -> field.path().matches("status[.]conditions\\[.*][.]status"))
+                        .isEmpty();
+    }
+
     /** This state without what a fresh start cannot have: remembered values, and volumes, which their claims stand for. */
     EndState withoutHistory() {
         var objects = new HashMap<ObjectId, Map<String, Value>>();
@@ -158,7 +184,7 @@ record EndState(
                 objects.put(id, kept);
             }
         });
-        return new EndState(new State(objects), created, recreated, passwords, pods);
+        return new EndState(new State(objects), created, recreated, passwords, pods, polled);
     }
 
     private static boolean isRemembered(String path) {

@@ -38,6 +38,14 @@ final class FaultFreeRuns<W> {
         this.timing = timing;
     }
 
+    /** The runs that all checks of a scenario share, or else new ones. */
+    static <W> FaultFreeRuns<W> of(ChaosScenario<W> scenario, Timing timing) {
+        return scenario.wholeLife()
+                .filter(life -> life.scenario().equals(scenario))
+                .map(life -> life.faultFree(timing))
+                .orElseGet(() -> new FaultFreeRuns<>(scenario, timing));
+    }
+
     /** The final states after a list of edits: as many as were needed so far. */
     private final class Ends {
         private final List<String> edits;
@@ -84,7 +92,7 @@ final class FaultFreeRuns<W> {
         return first(1, edits).get(0);
     }
 
-    private List<EndState> first(int count, List<String> edits) {
+    List<EndState> first(int count, List<String> edits) {
         return ends.computeIfAbsent(List.copyOf(edits), Ends::new).first(count);
     }
 

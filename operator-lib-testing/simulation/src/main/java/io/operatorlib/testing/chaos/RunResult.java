@@ -69,12 +69,10 @@ record RunResult(Optional<Failure> failure, Journal journal, Duration simulated,
      */
     static <W> RunResult of(Check<W> check, long seed, Schedule schedule, @Nullable Consumer<String> sink) {
         try (var run = new ScenarioRun<>(check.scenario())) {
-            return of(
-                    run,
-                    seed,
-                    sink,
-                    () -> run.difference(check),
-                    (sim, coverage) -> run.compare(check, schedule, run.play(sim, schedule, coverage)));
+            return of(run, seed, sink, () -> run.difference(check), (sim, coverage) -> {
+                run.compare(check, schedule, run.play(sim, schedule, coverage));
+                run.deleteDuringFault(sim, schedule);
+            });
         }
     }
 

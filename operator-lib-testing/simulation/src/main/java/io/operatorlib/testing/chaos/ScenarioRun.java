@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScenarioRun<W> implements AutoCloseable {
     /** Longer than the writes that follow the last change: a status, an Event. */
-    private static final Duration SETTLED = Duration.ofMinutes(2);
+    static final Duration SETTLED = Duration.ofMinutes(2);
 
     private final ChaosScenario<W> scenario;
     private final Map<String, Fault<W>> faultsAndEdits;
@@ -49,6 +51,8 @@ final class ScenarioRun<W> implements AutoCloseable {
     private Optional<LoggedRequest> lastChange = Optional.empty();
     private Duration lastChangeAt = Duration.ZERO;
     private Duration begin = Duration.ZERO;
+    private Supplier<PolledState> polled = () -> PolledState.NONE;
+    private boolean deleted;
 
     /** Whether an expectation was false at some time, so that its truth says something about the operator. */
     private boolean awaited;
@@ -56,6 +60,15 @@ final class ScenarioRun<W> implements AutoCloseable {
     ScenarioRun(ChaosScenario<W> scenario) {
         this.scenario = scenario;
         this.faultsAndEdits = scenario.faultsAndEdits();
+    }
+
+    /** Thrown if the setup or an edit cannot be made without the operator. */
+    static final class NoFreshStart extends AssertionError {
+        private static final long serialVersionUID = 1;
+
+        NoFreshStart(String message, Throwable cause) {
+            super(message, cause);
+        }
     }
 
     /** The beginning or the end of a step. */
@@ -139,6 +152,46 @@ final class ScenarioRun<W> implements AutoCloseable {
             throw new SimulationFailure(e.invariant(), String.join("\n", lines), e.getCause());
         }
         check.requireAsWithoutFaults(end, edited, true);
+        deleteResources(sim, () -> {}, name -> false);
+    }
+
+    /** Ends a run of {@link Checks} with the {@link FinalDeletion}. */
+    void deleteResources(Sim sim, Runnable meanwhile, Predicate<String> excused) {
+        W world = Objects.requireNonNull(present);
+        scenario.wholeLife().map(WholeLife::deletion).ifPresent(deletion -> {
+            deleted = true;
+            deletion.begin(sim, world);
+            meanwhile.run();
+            deletion.await(this, sim, world, excused);
+        });
+    }
+
+    /** The same while the last lasting fault of a schedule occurs again. Without a cleanup, the fault would have nothing to hit. */
+    void deleteDuringFault(Sim sim, Schedule schedule) {
+        if (scenario.wholeLife().filter(life -> life.survey().hasCleanup()).isEmpty()
+                || schedule.steps().stream().anyMatch(step -> fault(step).destroys())) {
+            return;
+        }
+        schedule.steps().stream()
+                .filter(step -> fault(step).lasting())
+                .reduce((earlier, later) -> later)
+                .ifPresent(step -> {
+                    SimInternals.Unstable.noteFault(sim, Timeline.BEGINS + step.name());
+                    Runnable end = begin(sim, Objects.requireNonNull(present), step, List.of());
+                    deleteResources(
+                            sim,
+                            () -> {
+                                sim.pass(step.lasts());
+                                sim.note(Timeline.ENDS + step.name());
+                                end.run();
+                            },
+                            name -> false);
+                });
+    }
+
+    /** The edits so far. */
+    List<String> edits() {
+        return List.copyOf(edited);
     }
 
     /** Requires the state of runs without faults before each edit. An operator that is late gets as much time as at the end. */
@@ -149,6 +202,9 @@ final class ScenarioRun<W> implements AutoCloseable {
             if (!check.isAsWithoutFaults(state(world), edited)) {
                 sim.pass(SETTLED.plus(scenario.quiet()));
                 compare(check, world);
+            }
+            if (scenario.wholeLife().isPresent()) {
+                SimInternals.Unstable.stages(sim).advance();
             }
             edit(sim, world, edit);
         }
@@ -178,7 +234,7 @@ final class ScenarioRun<W> implements AutoCloseable {
             setUp(sim, world);
             edits.forEach(edit -> begin(sim, world, step(edit), List.of()));
         } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(
+            throw new NoFreshStart(
                     "a fresh start needs a setup and edits that neither wait for the operator nor change its objects."
                             + " Use a scenario without such steps for this check.\n" + e.getMessage(),
                     e);
@@ -201,7 +257,7 @@ final class ScenarioRun<W> implements AutoCloseable {
     /** The first difference between the current state and runs with the edits so far; empty if it is not known. */
     String difference(Check<W> check) {
         var world = present;
-        return world == null ? "" : check.firstDifference(state(world), edited);
+        return world == null || deleted ? "" : check.firstDifference(state(world), edited);
     }
 
     /** The last request that changed an object; empty if there was none. */
@@ -288,6 +344,9 @@ final class ScenarioRun<W> implements AutoCloseable {
     W build(Sim sim) {
         W world = scenario.begin(sim);
         present = world;
+        if (scenario.wholeLife().isPresent()) {
+            polled = () -> PolledState.of(SimInternals.Unstable.external(sim), scenario.exclusions());
+        }
         history = Optional.of(new SettingsHistory(scenario.cluster(world), scenario.exclusions()::has));
         OrphanCheck.in(sim, scenario.cluster(world));
         EscalationCheck.in(sim, scenario.cluster(world));
@@ -339,7 +398,9 @@ final class ScenarioRun<W> implements AutoCloseable {
     EndState finish(Sim sim, W world) {
         converge(sim, world);
         sim.pass(SETTLED);
-        if (scenario.hasPeriodicWork()) {
+        if (scenario.hasPeriodicWork() && scenario.wholeLife().isPresent()) {
+            SimInternals.Unstable.stages(sim).beginIdleTime();
+        } else if (scenario.hasPeriodicWork()) {
             sim.endInjectionHere(); // else faults would go on during the steady state
         }
         sim.eventually(scenario.convergence(), "the operator runs again", sim::operatorRuns);
@@ -368,8 +429,8 @@ final class ScenarioRun<W> implements AutoCloseable {
         }
     }
 
-    private EndState state(W world) {
-        return EndState.of(scenario.cluster(world), scenario.exclusions(), history.orElseThrow());
+    EndState state(W world) {
+        return EndState.of(scenario.cluster(world), scenario.exclusions(), history.orElseThrow(), polled.get());
     }
 
     private List<Turn> turns(Schedule schedule) {

@@ -75,7 +75,12 @@ final class TrialRuns<W> {
         var clock = new RealScheduler();
         long began = clock.nanoTime();
         var missing = new ArrayList<String>();
-        List<Planned> planned = plan(survey(), missing);
+        List<Planned> planned = plan(
+                scenario.wholeLife()
+                        .map(WholeLife::survey)
+                        .filter(known -> set.whyUnfit().apply(known).isEmpty())
+                        .orElseGet(this::survey),
+                missing);
         var results = new ConcurrentSkipListMap<Integer, Result>();
         Chaos.inParallel(planned.size(), i -> {
             results.put(i, play(planned.get(i).trial().play(), null));
@@ -92,7 +97,7 @@ final class TrialRuns<W> {
             } else if (result.impossible().isPresent()) {
                 missing.add(one.kind() + ": " + result.impossible().get());
             } else {
-                times.merge(one.kind().name(), 1, Integer::sum);
+                times.merge(one.kind().toString(), 1, Integer::sum);
                 rows.add(one.kind() + ": " + one.trial().description() + result.remark());
             }
         }
@@ -141,7 +146,7 @@ final class TrialRuns<W> {
         return subjects;
     }
 
-    private Survey survey() {
+    Survey survey() {
         var found = new ArrayList<Survey>(1);
         RunResult run = play(
                         stage -> {
@@ -197,7 +202,11 @@ final class TrialRuns<W> {
                 W world = run.build(sim);
                 var stage = new Stage(sim, scenario.cluster(world), new Steps(run, sim, world));
                 stages.add(stage);
-                trial.accept(stage);
+                try {
+                    trial.accept(stage);
+                } catch (Trial.Impossible e) {
+                    impossible.add(String.valueOf(e.getMessage()));
+                }
                 stage.impossible().ifPresent(impossible::add);
                 remark.append(stage.remark());
                 notChecked.addAll(stage.notChecked());
@@ -283,18 +292,17 @@ final class TrialRuns<W> {
 
         @Override
         public List<String> unmet() {
-            return scenario.expectations().stream()
-                    .filter(one -> !holds(one.value()))
-                    .map(ChaosScenario.Named::name)
-                    .toList();
+            return scenario.unmet(world);
         }
 
-        private boolean holds(Predicate<W> expectation) {
-            try {
-                return expectation.test(world);
-            } catch (RuntimeException | AssertionError e) {
-                return false; // it reads a resource that is gone
-            }
+        @Override
+        public Optional<Survey> wholeLife() {
+            return scenario.wholeLife().map(WholeLife::survey);
+        }
+
+        @Override
+        public void deleteResources(Predicate<String> excused) {
+            run.deleteResources(sim, () -> {}, excused);
         }
 
         @Override

@@ -17,6 +17,7 @@ import io.operatorlib.testing.internal.neighbours.Survey;
 import io.operatorlib.testing.internal.neighbours.Trial;
 import io.operatorlib.testing.internal.neighbours.UnrelatedObjects;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -66,6 +67,35 @@ record TrialSet(
                         ? Optional.of(NO_RESOURCE)
                         : survey.phases().get(0).failure(),
                 Stream.of(UserAction.values()).map(TrialSet::source).toList());
+    }
+
+    /** The trials of one of the {@link Checks}. */
+    static TrialSet of(CheckName check, List<Trial> trials) {
+        return new TrialSet(
+                "disturbance",
+                "in",
+                "if that is intended, say why with ChaosScenario.withoutCheck(\"" + check + "\", reason)",
+                Duration.ZERO,
+                survey -> Optional.empty(),
+                List.of(new Source(check, survey -> trials, "")));
+    }
+
+    /** No trials, for the survey alone. */
+    static TrialSet ofUndisturbedRun() {
+        return new TrialSet("fault", "", "", Duration.ZERO, survey -> Optional.empty(), List.of());
+    }
+
+    /** This set with further trials of one source, after its own. */
+    TrialSet plus(Enum<?> kind, Function<Survey, List<Trial>> more) {
+        var all = new ArrayList<>(sources);
+        all.replaceAll(source -> source.kind().equals(kind)
+                ? new Source(
+                        kind,
+                        survey -> Stream.concat(source.trials().apply(survey).stream(), more.apply(survey).stream())
+                                .toList(),
+                        source.whyNone())
+                : source);
+        return new TrialSet(noun, preposition, advice, delay, whyUnfit, all);
     }
 
     private static Source source(Neighbour kind) {

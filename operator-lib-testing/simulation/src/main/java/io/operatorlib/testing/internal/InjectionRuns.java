@@ -16,10 +16,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -29,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a scenario with one seed: first without faults, to find the points at which faults can be injected, and then once for
  * each of these points.
+ *
+ * <p>If the scenario marks {@link Stages}, points share runs first. The points of a shared run that fails, and those that
+ * it does not reach, then run alone. So each reported failure has one fault, and can be replayed.
  */
 public final class InjectionRuns {
     /** The system property that runs one injection point only and writes its event log to a file: {@code scenario/seed/number:WAY}. */
@@ -36,6 +44,9 @@ public final class InjectionRuns {
 
     /** The system property that injects faults at every n-th point only, for a quick check. The report then says so. */
     public static final String EVERY = "operatorlib.sim.every";
+
+    /** The system property that gives each point a run of its own, with the value {@code single}. */
+    public static final String RUNS = "operatorlib.sim.runs";
 
     /** Failures that a report describes: more of them rarely have another cause. */
     public static final int DESCRIBED = 3;
@@ -57,6 +68,7 @@ public final class InjectionRuns {
     private final AtomicLong steps = new AtomicLong();
     private final AtomicLong virtualNanos = new AtomicLong();
     private Journal faultFreeJournal = new Journal();
+    private Stages faultFreeStages = new Stages();
 
     /** Starts a simulated run. */
     @FunctionalInterface
@@ -103,12 +115,13 @@ public final class InjectionRuns {
         long begin = System.nanoTime();
         var moments = faultFree(of);
         var points = new ArrayList<>(moments.points());
+        points.removeIf(faultFreeStages::isIdleAt);
         replayed()
                 .ifPresentOrElse(
                         wanted -> points.removeIf(point -> !selects(wanted, point)),
                         () -> points.removeIf(point ->
                                 (point.number() - moments.before() - 1) % Integer.getInteger(EVERY, every) != 0));
-        var failures = play(points, moments.all());
+        var failures = playAlone(sharesRuns() ? playShared(points) : points, moments.all());
         return FaultReports.of(
                 name,
                 seed,
@@ -140,9 +153,10 @@ public final class InjectionRuns {
     private Moments faultFree(Function<Sim, Moments> of) {
         var moments = new ArrayList<Moments>(1);
         var threads = new SimThreads();
-        var failure = play(threads, Optional.empty(), sim -> {
+        var failure = play(threads, Optional.empty(), Map.of(), sim -> {
             moments.add(of.apply(sim));
             faultFreeJournal = SimInternals.Unstable.journal(sim);
+            faultFreeStages = SimInternals.Unstable.stages(sim);
         });
         if (failure.isPresent()) {
             var lines = new ArrayList<>(failure.get().lines().toList());
@@ -156,13 +170,56 @@ public final class InjectionRuns {
         return moments.get(0);
     }
 
-    private List<FaultReport.Failure> play(List<InjectionPoint> points, List<String> moments) {
-        var queue = new ConcurrentLinkedQueue<>(points);
+    private static boolean sharesRuns() {
+        String runs = System.getProperty(RUNS, "shared");
+        if (!runs.equals("shared") && !runs.equals("single")) {
+            throw new IllegalArgumentException("-D" + RUNS + "=" + runs + ": write shared or single");
+        }
+        return runs.equals("shared");
+    }
+
+    /** Returns the points that still need a run of their own. */
+    private List<InjectionPoint> playShared(List<InjectionPoint> points) {
+        Set<InjectionPoint> passed = ConcurrentHashMap.newKeySet();
+        inParallel(faultFreeStages.share(points), (threads, faults) -> {
+            var reached = new ArrayList<InjectionPoint>();
+            var failure = play(
+                    threads,
+                    Optional.empty(),
+                    faults,
+                    sim -> reached.addAll(SimInternals.Unstable.stages(sim).reached()));
+            if (failure.isEmpty()) {
+                passed.addAll(reached);
+            }
+            return failure.isEmpty();
+        });
+        return points.stream().filter(point -> !passed.contains(point)).toList();
+    }
+
+    private List<FaultReport.Failure> playAlone(List<InjectionPoint> points, List<String> moments) {
         var failures = new ConcurrentLinkedQueue<FaultReport.Failure>();
+        inParallel(points, (threads, point) -> {
+            var failure = play(threads, Optional.of(point), Map.of(), sim -> {});
+            if (failure.isPresent()) {
+                String moment = faultFreeJournal.generated().conceal(moments.get(point.number() - 1));
+                failures.add(FaultReports.failure(point, moment, failure.get()));
+            }
+            return failure.isEmpty();
+        });
+        return failures.stream()
+                .sorted(Comparator.comparing(
+                                (FaultReport.Failure failure) -> failure.point().number())
+                        .thenComparing(failure -> failure.point().toString()))
+                .toList();
+    }
+
+    private <R> void inParallel(List<R> runs, BiPredicate<SimThreads, R> passes) {
+        var queue = new ConcurrentLinkedQueue<>(runs);
+        Runnable progress = RunningCheck.countRuns(runs.size());
         var workers = new ArrayList<Thread>();
         var deaths = new ConcurrentLinkedQueue<Throwable>();
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            var worker = new Thread(() -> playAll(queue, moments, failures), "injection-" + i);
+            var worker = new Thread(() -> playAll(queue, passes, progress), "injection-" + i);
             worker.setDaemon(true);
             worker.setUncaughtExceptionHandler((thread, e) -> deaths.add(e));
             worker.start();
@@ -175,25 +232,15 @@ public final class InjectionRuns {
                     "a run of scenario \"" + name + "\" has no result: " + deaths.peek(),
                     deaths.peek());
         }
-        return failures.stream()
-                .sorted(Comparator.comparing(
-                                (FaultReport.Failure failure) -> failure.point().number())
-                        .thenComparing(failure -> failure.point().toString()))
-                .toList();
     }
 
-    private void playAll(
-            ConcurrentLinkedQueue<InjectionPoint> points,
-            List<String> moments,
-            ConcurrentLinkedQueue<FaultReport.Failure> failures) {
+    private static <R> void playAll(Queue<R> runs, BiPredicate<SimThreads, R> passes, Runnable progress) {
         var threads = new SimThreads();
-        for (var point = points.poll(); point != null; point = points.poll()) {
-            var failure = play(threads, Optional.of(point), sim -> {});
-            if (failure.isPresent()) {
-                String moment = faultFreeJournal.generated().conceal(moments.get(point.number() - 1));
-                failures.add(FaultReports.failure(point, moment, failure.get()));
+        for (R run = runs.poll(); run != null; run = runs.poll()) {
+            if (!passes.test(threads, run)) {
                 threads = new SimThreads();
             }
+            progress.run();
         }
         threads.close();
     }
@@ -204,16 +251,25 @@ public final class InjectionRuns {
      * @param read reads the simulation after a successful run
      * @return why the run failed; empty if it succeeded
      */
-    private Optional<String> play(SimThreads threads, Optional<InjectionPoint> point, Consumer<Sim> read) {
-        return MutedLogs.during(() -> playOnce(threads, point, read));
+    private Optional<String> play(
+            SimThreads threads,
+            Optional<InjectionPoint> point,
+            Map<Stages.Place, InjectionPoint> shared,
+            Consumer<Sim> read) {
+        return MutedLogs.during(() -> playOnce(threads, point, shared, read));
     }
 
-    private Optional<String> playOnce(SimThreads threads, Optional<InjectionPoint> point, Consumer<Sim> read) {
+    private Optional<String> playOnce(
+            SimThreads threads,
+            Optional<InjectionPoint> point,
+            Map<Stages.Place, InjectionPoint> shared,
+            Consumer<Sim> read) {
         boolean logged = replayed()
                 .filter(wanted -> point.isPresent() || wanted.equals(NO_FAULT))
                 .isPresent();
         var events = new ArrayList<String>();
         var sim = start.run(threads, seed, point, logged ? events::add : null);
+        SimInternals.Unstable.stages(sim).plan(shared);
         @Nullable String failure = null;
         try {
             scenario.play(sim);

@@ -1,5 +1,7 @@
 package io.operatorlib.testing.internal;
 
+import java.util.Set;
+
 /** The names of the invariants that are checked in every run. Reports name the one that was violated. */
 public final class Invariants {
     public static final String CONVERGES = "the operator converges";
@@ -18,6 +20,12 @@ public final class Invariants {
     public static final String ONE_LEADER = "only the leader writes";
     public static final String GOOD_NEIGHBOUR = "the operator gets along with its neighbours";
     public static final String PERMISSIONS = "the operator has the permissions that it needs";
+
+    public static final String CLEAN_DELETION = "a deletion ends, and leaves no more behind than without faults";
+
+    /** The invariants that still apply after a check has added or deleted resources, of which a scenario's own know nothing. */
+    public static final Set<String> GENERAL =
+            Set.of(GOOD_NEIGHBOUR, NO_ESCAPED_EXCEPTION, NO_ORPHANS, NO_EXPOSED_VALUES, ONE_LEADER);
 
     private Invariants() {}
 }

@@ -2,6 +2,7 @@ package io.operatorlib.testing.internal;
 
 import io.operatorlib.testing.Crashed;
 import io.operatorlib.testing.SimulationFailure;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,14 +39,17 @@ public final class Kernel {
     /** Simulated calls that an actor may make in its finally blocks after a crash. */
     private static final int CALLS_AFTER_CRASH = 200;
 
-    /** Real time without a step after which an actor counts as blocked: a loaded machine can pause for seconds. */
-    private static final Duration STUCK = Duration.ofSeconds(Long.getLong("operatorlib.sim.stuckSeconds", 30));
+    /** Real time without a step after which an actor counts as blocked: a loaded machine can pause for seconds, and a debugger for any time. */
+    private static final Duration STUCK =
+            isDebugged() ? Duration.ofDays(365) : Duration.ofSeconds(Long.getLong("operatorlib.sim.stuckSeconds", 30));
 
     /** The deadline of a wait without a timeout. */
     static final long NEVER = Long.MAX_VALUE;
 
     private final EventLog log;
     private final Journal journal = new Journal();
+    private final ExternalSystems external = new ExternalSystems(this::nanos);
+    private final Stages stages = new Stages();
     private final SplittableRandom choices;
     private final SimThreads threads;
     private final Actor driver;
@@ -76,6 +80,19 @@ public final class Kernel {
         driver.bind(Thread.currentThread());
         driver.state = Actor.State.RUNNING;
         this.current = driver;
+    }
+
+    private static boolean isDebugged() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(option -> option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp"));
+    }
+
+    public ExternalSystems external() {
+        return external;
+    }
+
+    public Stages stages() {
+        return stages;
     }
 
     public Actor driver() {
@@ -112,6 +129,10 @@ public final class Kernel {
     void caught(String where, Throwable thrown) {
         note("threw: " + where + ": " + thrown);
         disturbed();
+    }
+
+    /** Counts a caught exception as escaped if it reveals a bug. */
+    void judge(String where, Throwable thrown) {
         if (BugExceptions.isOne(thrown)) {
             escaped.add(where + " threw " + thrown + BugExceptions.place(thrown));
             changed();

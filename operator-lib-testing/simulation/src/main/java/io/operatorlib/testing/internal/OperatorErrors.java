@@ -1,10 +1,15 @@
 package io.operatorlib.testing.internal;
 
+import com.google.gson.JsonObject;
+import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /** The last exception and the last refused write of an operator in one run. Reports show them early, because they are often the cause. */
 public final class OperatorErrors {
@@ -20,6 +25,7 @@ public final class OperatorErrors {
     private static final int WIDEST = 600;
 
     private final GeneratedValues generated;
+    private final Map<String, Predicate<Outcome.Failed>> harmless = new HashMap<>();
     private String exception = "";
     private String refusedWrite = "";
     private String refusal = "";
@@ -54,6 +60,18 @@ public final class OperatorErrors {
             refusedWrite = request.method() + " " + request.path() + " with " + status;
             refusal = answer;
         }
+    }
+
+    void setHarmless(String kind, Predicate<Outcome.Failed> readyDespite) {
+        harmless.merge(kind, readyDespite, Predicate::or);
+    }
+
+    /** Whether the operator has declared that a resource of this kind is ready although the rollout of this workload fails. */
+    public boolean isReadyDespite(String kind, JsonObject workload) {
+        String step = "Apply " + Json.text(workload, "kind") + " "
+                + Json.key(workload).name();
+        return harmless.getOrDefault(kind, failed -> false)
+                .test(new Outcome.Failed(step, "RolloutFailed", "no pod is ready", SimScheduler.BEGINNING, 1));
     }
 
     public boolean hasException() {

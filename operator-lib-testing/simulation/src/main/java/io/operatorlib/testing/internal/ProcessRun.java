@@ -42,7 +42,7 @@ public final class ProcessRun {
         operator = true;
     }
 
-    boolean isOperator() {
+    public boolean isOperator() {
         return operator;
     }
 

@@ -15,8 +15,15 @@ public final class ReplayCommand {
      * @param properties system properties that select the failed run
      */
     public static String with(String properties) {
-        var test = testClass(List.of(new Throwable().getStackTrace()));
+        String test = findTestClass();
         return "mvn test " + (test.isEmpty() || test.equals(CONTRACT) ? "" : "-Dtest=" + test + " ") + properties;
+    }
+
+    /** The simple name of the test class that is running in this thread; empty if there is none. */
+    public static String findTestClass() {
+        return RunningCheck.current()
+                .map(RunningCheck::testClass)
+                .orElseGet(() -> testClass(List.of(new Throwable().getStackTrace())));
     }
 
     /** Text as one word of a shell's command line. */

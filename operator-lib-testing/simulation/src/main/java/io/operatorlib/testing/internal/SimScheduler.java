@@ -1,5 +1,7 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.ExternalState;
+import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.Crashed;
@@ -7,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -62,6 +65,26 @@ final class SimScheduler implements Scheduler, StepListener {
 
     @Override
     public void caught(String where, Throwable thrown) {
+        caughtWithoutInput(where, thrown);
+        kernel.judge(where, thrown);
+    }
+
+    @Override
+    public void controllerBuilt(String kind, Predicate<Outcome.Failed> readyDespite) {
+        if (process.isOperator()) {
+            kernel.journal().errors().setHarmless(kind, readyDespite);
+        }
+    }
+
+    @Override
+    public void polled(String resource, Class<?> type, ExternalState<?> state, Duration interval) {
+        if (process.isOperator()) {
+            kernel.external().recordPoll(resource, type, state, kernel.deadlineIn(interval));
+        }
+    }
+
+    @Override
+    public void caughtWithoutInput(String where, Throwable thrown) {
         kernel.enter(process);
         process.caught(where, thrown);
         if (process.isOperator()) {

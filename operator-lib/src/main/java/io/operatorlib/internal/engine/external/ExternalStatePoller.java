@@ -9,6 +9,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
+import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.external.ExternalStateTable.Poll;
 import io.operatorlib.internal.engine.external.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.observe.Lookup;
@@ -59,6 +60,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     /** The types of state that external actions can change: all but objects of Kubernetes. */
     private final Set<Class<?>> changeable = new LinkedHashSet<>();
 
+    private final Controller<S, T> controller;
     private final Scheduler scheduler;
     private final Observer<S, T> observer;
     private final LastOutcomes outcomes;
@@ -82,6 +84,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                 changeable.add(observation.type());
             }
         });
+        this.controller = controller;
         this.scheduler = scheduler;
         this.observer = observer;
         this.outcomes = outcomes;
@@ -346,11 +349,30 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             state = Polled.failed(Cause.Type.SOURCE_FAILED, e);
         }
-        Optional.ofNullable(state.cause())
-                .map(Cause::exception)
-                .ifPresent(e ->
-                        scheduler.caught("the observation of " + slot.type().getSimpleName() + " of " + slot.key(), e));
-        ended(poll, state, seen == null ? RETRY_INTERVAL : interval(observation, seen));
+        reportException(slot, state.cause(), seen);
+        Duration interval = seen == null ? RETRY_INTERVAL : interval(observation, seen);
+        if (scheduler instanceof StepListener listener && changeable.contains(slot.type())) {
+            listener.polled(controller.kind().kind() + " " + slot.key(), slot.type(), state.state(), interval);
+        }
+        ended(poll, state, interval);
+    }
+
+    private void reportException(Slot slot, @Nullable Cause cause, @Nullable Observed<S, T> seen) {
+        if (cause == null || cause.exception() == null) {
+            return;
+        }
+        String where = "the observation of " + slot.type().getSimpleName() + " of " + slot.key();
+        if (scheduler instanceof StepListener listener && lacksInput(slot, cause, seen)) {
+            listener.caughtWithoutInput(where, cause.exception());
+        } else {
+            scheduler.caught(where, cause.exception());
+        }
+    }
+
+    private boolean lacksInput(Slot slot, Cause cause, @Nullable Observed<S, T> seen) {
+        return changeable.contains(slot.type())
+                ? seen != null && ReferencedObjects.isAnyUnknown(controller, seen)
+                : cause.type() == Cause.Type.NOT_FOUND;
     }
 
     private void ended(Poll poll, Polled state, Duration interval) {

@@ -2,12 +2,14 @@ package io.operatorlib.internal.engine.observe;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.Controller;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
 import io.operatorlib.ReferenceSource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -31,6 +33,13 @@ public record ReferencedObjects<S, T, O extends KubernetesObject, E>(
 
     public KindRef kind() {
         return KindRef.of(selection);
+    }
+
+    /** Whether an observation lacks the result of one of the controller's {@code reads}. */
+    public static <S, T> boolean isAnyUnknown(Controller<S, T> controller, Observed<S, T> seen) {
+        return controller.observations().stream()
+                .filter(each -> DeprecatedTypes.sourceOf(each) instanceof ReferencedObjects<?, ?, ?, ?>)
+                .anyMatch(each -> seen.externalState(each.type()).known().isEmpty());
     }
 
     /** Reads the objects that a resource names. */

@@ -80,6 +80,7 @@ public final class PlanExecutor<S, T> {
         this.reconciler = Objects.requireNonNull(controller.reconciler());
         this.inference = inference;
         this.services = new PlanRun.Services<>(
+                controller,
                 runner,
                 new Pruner(controller, objects, sparesCustomKinds),
                 new ChildRecords(KindRef.of(controller.kind()), objects),

@@ -1,11 +1,15 @@
 package io.operatorlib.internal.engine.plan;
 
+import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
+import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
+import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
@@ -40,6 +44,7 @@ public final class PlanRun<S, T> {
 
     /** What all runs of a controller share. */
     record Services<S, T>(
+            Controller<S, T> controller,
             StepRunner<S, T> runner,
             Pruner pruner,
             ChildRecords records,
@@ -233,7 +238,14 @@ public final class PlanRun<S, T> {
 
     /** Reports a failure, after which the plan is retried. */
     public void fail(String step, Exception why) {
-        services.scheduler().caught(step + " for " + attempt.key(), why);
+        String where = step + " for " + attempt.key();
+        if (services.scheduler() instanceof StepListener listener
+                && step.startsWith(FailureCauses.PERFORM)
+                && ReferencedObjects.isAnyUnknown(services.controller(), from.seen())) {
+            listener.caughtWithoutInput(where, why);
+        } else {
+            services.scheduler().caught(where, why);
+        }
         log.addFailure(finalizers().explain(from.meta(), step, why));
     }
 }

@@ -270,7 +270,7 @@ public final class Effects {
         done.add(what);
         Supplier<R> effect = isOperator() ? addToJournal(what, external, body) : body;
         kernel.log("effect " + done.size() + ": " + what, 0);
-        var here = here();
+        var here = isOperator() ? kernel.stages().reachEffect(what).or(this::here) : here();
         if (here.isEmpty()) {
             try {
                 return effect.get();

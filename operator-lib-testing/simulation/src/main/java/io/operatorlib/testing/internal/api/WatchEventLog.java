@@ -80,8 +80,9 @@ public final class WatchEventLog {
     Optional<BlindSpot.Way> count(ProcessRun receiver, WatchEvent event) {
         seen.add(event.toString());
         repeated.heard(event);
+        Optional<BlindSpot> shared = kernel.stages().reachEvent(event.type() + " " + event.object());
         if (missed.isEmpty()) {
-            return Optional.empty();
+            return shared.map(BlindSpot::way);
         }
         var point = missed.get();
         boolean here = point.number() == seen.size();

@@ -1,14 +1,20 @@
 package io.operatorlib.testing.internal.neighbours;
 
+import com.google.common.base.Suppliers;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.SimCallers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The deletion of the scenario's resources with each propagation policy, and their return with new UIDs. */
 public final class Deletions {
@@ -41,6 +47,34 @@ public final class Deletions {
         external.check();
     }
 
+    /** The resources are deleted right after each effect of their creation, so the cleanup finds half of the work. */
+    public static List<Trial> early(Survey survey) {
+        return IntStream.rangeClosed(
+                        1, survey.hasCleanup() ? survey.dependencies().effectsOfSetup() : 0)
+                .mapToObj(effect -> new Trial(
+                        "the resources are deleted after effect " + effect + " of their creation",
+                        stage -> deleteEarly(stage, effect, survey)))
+                .toList();
+    }
+
+    private static void deleteEarly(Stage stage, int effect, Survey survey) {
+        stage.leaveScenario();
+        stage.sim.pass(Stage.STARTUP);
+        Journal journal = SimInternals.Unstable.journal(stage.sim);
+        int awaited = journal.size() + effect;
+        stage.beginSetup();
+        stage.sim.eventually(
+                stage.scenario.convergence(), "the operator has effect " + effect, () -> journal.size() >= awaited);
+        List<ObjectId> resources =
+                List.copyOf(survey.phases().get(0).resources().keySet());
+        stage.beginDeletion(resources, "Background");
+        // an expectation such as "the last backup exists" need not hold for a resource that has never worked
+        Supplier<Optional<List<String>>> needWork = Suppliers.memoize(() ->
+                stage.scenario.inAnotherRun(other -> ExternalLeaks.playWithoutOperator(other, List.of(), resources)));
+        stage.scenario.deleteResources(
+                name -> needWork.get().map(names -> names.contains(name)).orElse(true));
+    }
+
     /** Each resource is deleted and created again: once with its children orphaned, and once with them collected. */
     public static List<Trial> recreated(Survey survey) {
         var trials = new ArrayList<Trial>();
@@ -62,8 +96,15 @@ public final class Deletions {
     private static void replace(Stage stage, ObjectId id) {
         JsonObject manifest = setUp(stage, id);
         var usual = stage.history.conditions(id);
+        Phase before = Phase.of(stage);
         stage.delete(List.of(id), "Background");
         recreate(stage, id, manifest, usual);
+        if (stage.scenario.wholeLife().isPresent()
+                && Phase.of(stage).findNewReports(before).noneMatch(Phase.Report::protectsData)) {
+            stage.awaitNoProblem(() -> stage.findUnmet()
+                    .or(() -> Phase.of(stage).findChangedCondition(before, stage.scenario))
+                    .map(problem -> id + " does not work after it was deleted and created again: " + problem));
+        }
     }
 
     private static void orphan(Stage stage, ObjectId id) {

@@ -80,7 +80,7 @@ public final class ExportedCopies {
             stage.delete(List.of(original), "Background");
             stage.awaitRest(Stage.SETTLED);
         } else if (!copy.namespace().equals(original.namespace())) {
-            stage.api.create(new ObjectId("namespaces", "", copy.namespace()), new JsonObject());
+            References.prepareNamespace(stage, original, copy.namespace());
         }
         Work earlier = Work.of(stage);
         if (!stage.api.createFromExport(copy, manifest)) {

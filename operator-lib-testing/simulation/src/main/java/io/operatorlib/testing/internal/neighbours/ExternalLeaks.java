@@ -48,7 +48,9 @@ final class ExternalLeaks {
         List<String> unmet = stage.scenario.unmet();
         List<String> excused = unmet.isEmpty()
                 ? unmet
-                : stage.scenario.inAnotherRun(this::playWithoutOperator).orElse(unmet);
+                : stage.scenario
+                        .inAnotherRun(other -> playWithoutOperator(other, edits, resources))
+                        .orElse(unmet);
         if (!excused.containsAll(unmet)) {
             stage.sim.pass(stage.scenario.convergence()); // a periodic cleanup needs no finalizer
         }
@@ -73,7 +75,8 @@ final class ExternalLeaks {
         }
     }
 
-    private List<String> playWithoutOperator(Stage other) {
+    /** The expectations that are false after a life of the resources that the operator has not seen. */
+    static List<String> playWithoutOperator(Stage other, List<String> edits, List<ObjectId> resources) {
         other.leaveScenario();
         other.sim.pass(Stage.STARTUP);
         other.sim.begin(new ApiFault.Partition());

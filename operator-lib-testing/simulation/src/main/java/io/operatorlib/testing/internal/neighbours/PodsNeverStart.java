@@ -2,6 +2,7 @@ package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.Invariants;
 import java.util.ArrayList;
@@ -99,14 +100,22 @@ public final class PodsNeverStart {
         Phase now = Phase.of(stage);
         now.children().forEach((id, child) -> {
             if (id.isWorkload() && Json.number(1, child, "spec", "replicas") > 0) {
-                stage.requireNo(stage.history
-                        .controller(child)
-                        .filter(owner ->
-                                "True".equals(stage.history.conditions(owner).get("Ready")))
-                        .map(owner -> owner + " has Ready=True, although " + id
-                                + " has no ready pod\nadvice: take the condition from Rollout.readyCondition"));
+                stage.requireNo(
+                        stage.history
+                                .controller(child)
+                                .filter(owner -> "True"
+                                        .equals(stage.history.conditions(owner).get("Ready")))
+                                .filter(owner -> !isOptional(child, owner))
+                                .map(
+                                        owner -> owner + " has Ready=True, although " + id
+                                                + " has no ready pod\nadvice: take the condition from Rollout.readyCondition, or declare an optional workload with ControllerOptions.readyDespite"));
             }
         });
+    }
+
+    private boolean isOptional(JsonObject workload, ObjectId owner) {
+        String kind = Json.text(stage.history.get(owner).orElseThrow(), "kind");
+        return SimInternals.Unstable.journal(stage.sim).errors().isReadyDespite(kind, workload);
     }
 
     private void revert(Phase before, String edit, ObjectId resource) {

@@ -62,4 +62,10 @@ public interface ScenarioSteps {
 
     /** Whether the scenario leaves an object out of its comparisons. */
     boolean ignoresObject(String resource, String name);
+
+    /** What the undisturbed run has shown, if the scenario runs under {@code Checks}. The single checks lack it, and keep their rules. */
+    Optional<Survey> wholeLife();
+
+    /** Deletes the resources, and requires that no more is left than without faults, apart from the excused expectations. */
+    void deleteResources(Predicate<String> excused);
 }

@@ -108,7 +108,7 @@ public final class SecondResources {
         var usual = stage.history.conditions(first);
         int earlier = stage.history.descendants().size();
         if (!second.namespace().equals(first.namespace())) {
-            stage.api.create(new ObjectId("namespaces", "", second.namespace()), new JsonObject());
+            References.prepareNamespace(stage, first, second.namespace());
         }
         stage.leaveScenario();
         stage.history.listen(change -> check(change, second));

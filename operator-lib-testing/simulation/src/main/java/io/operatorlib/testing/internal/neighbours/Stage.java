@@ -10,6 +10,7 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
+import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
 import java.time.Duration;
@@ -242,14 +243,7 @@ public final class Stage {
     /** Ends the invariants of the scenario, before a neighbour adds or deletes resources that they do not know of. */
     void leaveScenario() {
         followsScenario = false;
-        SimInternals.retainInvariants(
-                sim,
-                Set.of(
-                        Invariants.GOOD_NEIGHBOUR,
-                        Invariants.NO_ESCAPED_EXCEPTION,
-                        Invariants.NO_ORPHANS,
-                        Invariants.NO_EXPOSED_VALUES,
-                        Invariants.ONE_LEADER));
+        SimInternals.retainInvariants(sim, Invariants.GENERAL);
     }
 
     /** Waits until the operator has changed nothing for some time. It may still send requests that are refused. */
@@ -310,9 +304,37 @@ public final class Stage {
                 .map(JsonObject::toString);
     }
 
+    /** Deletes objects, and does not wait. */
+    void beginDeletion(List<ObjectId> objects, String propagation) {
+        for (ObjectId id : objects) {
+            if (!api.delete(id, propagation)
+                    && history.get(id).isPresent()
+                    && scenario.wholeLife().isPresent()) {
+                throw new Trial.Impossible("the API server refuses the deletion of " + id);
+            }
+        }
+    }
+
+    /** Runs the setup without waiting for the expectations. */
+    void beginSetup() {
+        history.beginSetup();
+        try {
+            scenario.beginSetup();
+        } catch (SimulationFailure e) {
+            if (!e.invariant().equals(Invariants.CONVERGES)) {
+                throw e;
+            }
+            throw new Trial.Impossible("the setup waits for the operator");
+        }
+    }
+
+    ExternalSystems external() {
+        return SimInternals.Unstable.external(sim);
+    }
+
     /** Deletes resources, and waits until they are gone. */
     void delete(List<ObjectId> resources, String propagation) {
-        resources.forEach(id -> api.delete(id, propagation));
+        beginDeletion(resources, propagation);
         sim.eventually(
                 scenario.convergence(),
                 "the deletion of " + resources + " ends",

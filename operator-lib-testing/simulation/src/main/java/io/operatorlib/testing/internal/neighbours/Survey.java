@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param runsPods whether any pod or pod template that runs without end was created
  * @param replicas how many of its processes run
  * @param phases the states after the setup and after each edit
+ * @param dependencies what it needs besides its resources
  */
 public record Survey(
         List<ObjectId> resources,
@@ -30,7 +31,8 @@ public record Survey(
         Set<String> watched,
         boolean runsPods,
         int replicas,
-        List<Phase> phases) {
+        List<Phase> phases,
+        Dependencies dependencies) {
     static final Set<String> WORKLOADS = Set.of("deployments.apps", "statefulsets.apps", "daemonsets.apps");
 
     /** @param verb {@code created}, {@code changed} or {@code deleted} */
@@ -49,6 +51,7 @@ public record Survey(
         var children = new ArrayList<ObjectId>();
         var runsPods = new AtomicBoolean();
         var phases = new ArrayList<Phase>();
+        var dependencies = new Dependencies.Recorder(stage);
         stage.cluster.server().observe(request -> {
             if (stage.cluster.isByOperator(request) && Set.of("list", "watch").contains(request.verb())) {
                 watched.add(request.qualifiedResource());
@@ -68,6 +71,7 @@ public record Survey(
         stage.play(() -> {
             stage.history.resources().forEach(id -> kinds.add(id.resource()));
             phases.add(Phase.of(stage));
+            dependencies.endPhase();
             if (phases.size() == 1) {
                 stage.history.resources().forEach(id -> resources.putIfAbsent(id.resource(), id));
                 children.addAll(stage.history.children());
@@ -82,9 +86,18 @@ public record Survey(
                 watched,
                 runsPods.get(),
                 stage.sim.operators().size(),
-                phases);
+                phases,
+                dependencies.finish(watched));
         stage.scenario.finish();
         return survey;
+    }
+
+    /** Whether a resource has a finalizer at some time. */
+    public boolean hasCleanup() {
+        return phases.stream()
+                .flatMap(phase -> phase.resources().values().stream())
+                .anyMatch(resource ->
+                        !Json.list(resource, "metadata", "finalizers").isEmpty());
     }
 
     static boolean keepsPodsRunning(String resource, JsonObject object) {

@@ -1,0 +1,131 @@
+package io.operatorlib.testing.chaos;
+
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.testing.FaultReport;
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.internal.neighbours.Deletions;
+import io.operatorlib.testing.internal.neighbours.ExternalNames;
+import io.operatorlib.testing.internal.neighbours.Outages;
+import io.operatorlib.testing.internal.neighbours.References;
+import io.operatorlib.testing.internal.neighbours.Survey;
+import io.operatorlib.testing.internal.neighbours.Trial;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
+
+/** Derives each of the {@link Checks} from the undisturbed run of one scenario. */
+final class CheckSuite<W> {
+    private static final String NO_REFERENCE = "the operator reads no other object of the setup";
+    private static final String NO_FRESH_START =
+            "the setup or an edit needs the operator, or the fixture creates the resources";
+
+    /** A check for this scenario. */
+    sealed interface Prepared {}
+
+    /** @param test throws, or returns a summary */
+    record Applies(Supplier<String> test) implements Prepared {}
+
+    record Omitted(String reason) implements Prepared {}
+
+    private final ChaosScenario<W> plain;
+    private final Chaos chaos;
+    private final WholeLife<W> life;
+    private final ChaosScenario<W> scenario;
+
+    CheckSuite(ChaosScenario<W> given, Chaos settings) {
+        this.plain = given.afterFixture((sim, cluster) -> {
+            cluster.collectGarbage();
+            SimInternals.Unstable.external(sim).followReads();
+        });
+        this.chaos = settings.withSettledEdits();
+        this.life = new WholeLife<>(
+                plain, chaos.trials(plain, TrialSet.ofUndisturbedRun()).survey());
+        this.scenario = life.scenario();
+    }
+
+    Prepared prepare(CheckName name) {
+        Optional<String> switchedOff = scenario.whyWithout(name);
+        if (switchedOff.isPresent()) {
+            return new Omitted("switched off: " + switchedOff.get());
+        }
+        int edits = scenario.editNames().size();
+        return switch (name) {
+            case CONVERSIONS -> prepareConversions();
+            case LATE_REFERENCES -> prepareTrials(name, References::late, NO_REFERENCE);
+            case DELETED_REFERENCES ->
+                prepareTrials(name, References::deletedFirst, NO_REFERENCE + " in a resource's namespace");
+            case RENAMES ->
+                prepareTrials(name, ExternalNames::renames, "it needs an edit, a cleanup and SimPorts.call");
+            case FRESH_STARTS ->
+                edits == 0
+                        ? new Omitted("it needs an edit")
+                        : life.canStartFresh()
+                                ? report(() -> chaos.freshStarts(scenario))
+                                : new Omitted(NO_FRESH_START);
+            case EDITED_REFERENCES -> prepareReferenceEdits();
+            case EARLY_DELETIONS -> prepareTrials(name, Deletions::early, "no resource has a finalizer");
+            case USER_ACTIONS -> report(() -> chaos.userActions(scenario));
+            case OUTAGES ->
+                prepareTrials(
+                        name,
+                        survey -> Outages.trials(survey, life.deletion().countExternalWrites()),
+                        "the operator makes no external call through SimPorts");
+            case NEIGHBOURS ->
+                report(() -> chaos.trials(
+                                scenario,
+                                TrialSet.ofNeighbours().plus(Neighbour.SECOND_RESOURCE, ExternalNames::namesakes))
+                        .play());
+            case CRASH_POINTS -> new Applies(() -> summarize(chaos.crashPoints(scenario)));
+            case MISSED_EVENTS -> new Applies(() -> summarize(chaos.missedEvents(scenario)));
+            case OVERTAKING_EDITS ->
+                edits < 2 ? new Omitted("it needs two edits") : report(() -> chaos.overtakingEdits(scenario));
+            case RANDOM_FAULTS -> report(() -> chaos.play(scenario));
+        };
+    }
+
+    private Prepared prepareConversions() {
+        List<Conversion<?, ?>> conversions = life.survey().dependencies().conversions();
+        if (conversions.isEmpty()) {
+            return new Omitted(
+                    "the operator has no conversion, or was not started by ofOperator or SimCluster.running");
+        }
+        return new Applies(() -> conversions.stream()
+                .map(conversion -> new ConversionRuns(conversion, scenario.inexpressibleFields()).play())
+                .collect(Collectors.joining("; ")));
+    }
+
+    private Prepared prepareReferenceEdits() {
+        var edits = new ReferenceEdits<>(plain, life.survey());
+        List<Schedule> valid = edits.findValid();
+        return valid.isEmpty()
+                ? new Omitted("no referenced ConfigMap or Secret has a value with whose change a fresh start works")
+                : report(() -> chaos.playEach(edits.check(), () -> valid));
+    }
+
+    private Prepared prepareTrials(CheckName name, Function<Survey, List<Trial>> source, String whyNone) {
+        List<Trial> trials = source.apply(life.survey());
+        return trials.isEmpty()
+                ? new Omitted(whyNone)
+                : report(() -> chaos.trials(scenario, TrialSet.of(name, trials)).play());
+    }
+
+    private Prepared report(Supplier<ChaosReport> check) {
+        return new Applies(() -> {
+            ChaosReport report = check.get();
+            Assumptions.assumeTrue(
+                    report.seeds() > 0, () -> "not proven, because no run took place: " + report.missing());
+            // the limits of all checks would fill each line of the log
+            String limits = report.notChecked()
+                    .replace(String.join("; ", Check.notChecked(scenario)), "")
+                    .replaceFirst("; $", "");
+            return report.seeds() + " runs" + (limits.isEmpty() ? "" : "; not checked: " + limits);
+        });
+    }
+
+    private static String summarize(FaultReport report) {
+        return report.orThrow().injected() + " faults at " + report.moments().size() + " " + report.what();
+    }
+}

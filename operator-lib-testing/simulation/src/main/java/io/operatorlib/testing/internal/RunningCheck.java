@@ -1,0 +1,63 @@
+package io.operatorlib.testing.internal;
+
+import io.operatorlib.internal.RealScheduler;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The dynamic test that a thread runs. Its stack does not show the test's class, and static methods such as {@code
+ * CrashPoints.of} have no other connection with their test.
+ */
+public record RunningCheck(String testClass, String scenario, String check) {
+    private static final Logger LOG = LoggerFactory.getLogger("io.operatorlib.testing.chaos.Checks");
+
+    /** After this time without output, a person wonders whether a test hangs. */
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
+    private static final ThreadLocal<RunningCheck> OF_THREAD = new ThreadLocal<>();
+
+    /** Runs the check, and logs the summary that it returns. */
+    public void run(Supplier<String> body) {
+        OF_THREAD.set(this);
+        try {
+            String summary = body.get();
+            LOG.info("passed scenario={} check={} result=\"{}\"", scenario, check, summary);
+        } finally {
+            OF_THREAD.remove();
+        }
+    }
+
+    /** Logs that the check has nothing to test. */
+    public void leaveOut(String reason) {
+        LOG.info("not run scenario={} check={} reason=\"{}\"", scenario, check, reason);
+    }
+
+    static Optional<RunningCheck> current() {
+        return Optional.ofNullable(OF_THREAD.get());
+    }
+
+    /** Returns a counter that any thread calls after each of that many runs. It logs the progress of this thread's check. */
+    public static Runnable countRuns(int total) {
+        return countRuns(total, new RealScheduler()::nanoTime);
+    }
+
+    static Runnable countRuns(int total, LongSupplier nanos) {
+        Optional<RunningCheck> running = current();
+        var done = new AtomicInteger();
+        var logged = new AtomicLong(nanos.getAsLong());
+        return () -> running.ifPresent(one -> {
+            int count = done.incrementAndGet();
+            long last = logged.get();
+            long now = nanos.getAsLong();
+            if (now - last >= SILENCE.toNanos() && logged.compareAndSet(last, now)) {
+                LOG.info("running scenario={} check={} runs={}/{}", one.scenario, one.check, count, total);
+            }
+        });
+    }
+}

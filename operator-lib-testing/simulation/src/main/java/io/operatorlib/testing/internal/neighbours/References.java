@@ -1,0 +1,80 @@
+package io.operatorlib.testing.internal.neighbours;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.testing.ApiFault;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The objects that resources refer to, such as a Secret with credentials. Users create and delete objects in any order. */
+public final class References {
+    private References() {}
+
+    /** Creates the namespace for the copy of a resource, with copies of the referenced objects beside the original. */
+    static void prepareNamespace(Stage stage, ObjectId original, String namespace) {
+        stage.api.create(new ObjectId("namespaces", "", namespace), new JsonObject());
+        stage.scenario.wholeLife().stream()
+                .flatMap(survey -> survey.dependencies().references().stream())
+                .filter(one -> one.id().namespace().equals(original.namespace()))
+                .forEach(one -> stage.api.create(
+                        new ObjectId(one.id().resource(), namespace, one.id().name()), one.object()));
+    }
+
+    /** Each referenced object is missing when the operator first sees the resources. They must work once it exists. */
+    public static List<Trial> late(Survey survey) {
+        return survey.dependencies().references().stream()
+                .map(one -> new Trial(
+                        one.id() + " is created after the resources",
+                        stage -> createLate(stage, one, survey.phases().get(0))))
+                .toList();
+    }
+
+    private static void createLate(Stage stage, Dependencies.Reference reference, Phase usual) {
+        stage.leaveScenario();
+        stage.sim.pass(Stage.STARTUP);
+        var partition = new ApiFault.Partition();
+        stage.sim.begin(partition);
+        stage.beginSetup();
+        stage.beginDeletion(List.of(reference.id()), "Background");
+        stage.sim.crash();
+        stage.sim.end(partition);
+        stage.sim.pass(Stage.SETTLED);
+        if (!stage.api.create(reference.id(), reference.object())) {
+            throw new Trial.Impossible(reference.id() + " cannot be created later");
+        }
+        stage.awaitNoProblem(() -> stage.findUnmet()
+                .or(() -> Phase.of(stage).findChangedCondition(usual, stage.scenario))
+                .map(problem -> "the operator does not recover when " + reference.id() + " appears: " + problem));
+    }
+
+    /** Each referenced object and each resource goes before the other resources of its namespace, as when that is deleted. */
+    public static List<Trial> deletedFirst(Survey survey) {
+        var trials = new ArrayList<Trial>();
+        var objects = new ArrayList<>(survey.resources());
+        survey.dependencies().references().forEach(one -> objects.add(one.id()));
+        for (ObjectId first : objects) {
+            if (!first.namespace().isEmpty()
+                    && survey.resources().stream()
+                            .anyMatch(id -> !id.equals(first) && id.namespace().equals(first.namespace()))) {
+                trials.add(new Trial(first + " is deleted before the resources", stage -> deleteFirst(stage, first)));
+            }
+        }
+        return trials;
+    }
+
+    private static void deleteFirst(Stage stage, ObjectId first) {
+        stage.setUp();
+        stage.leaveScenario();
+        stage.beginDeletion(List.of(first), "Background");
+        stage.sim.pass(Stage.SETTLED);
+        stage.beginDeletion(stage.history.resources(), "Background");
+        stage.awaitNoProblem(
+                () -> stage.history.resources().stream()
+                        .filter(id -> id.namespace().equals(first.namespace()))
+                        .findFirst()
+                        .map(
+                                id -> "the deletion of " + id + " does not end without " + first
+                                        + ", so the deletion of their namespace can hang"
+                                        + "\nadvice: let the cleanup end if that object is gone, or keep what the cleanup needs in another namespace"));
+        stage.notChecked("what a cleanup leaves behind without " + first);
+    }
+}

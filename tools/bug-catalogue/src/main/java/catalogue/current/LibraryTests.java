@@ -3,20 +3,19 @@ package catalogue.current;
 import catalogue.Variant;
 import catalogue.library.Subject;
 import io.operatorlib.testing.chaos.Chaos;
-import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 /** The tests of today's archetype. Only its chaos test differs from the basic form. */
 class LibraryTests extends catalogue.basic.LibraryTests {
-    @ChaosTest
+    /** Without its annotation, the basic chaos test does not run. */
     @Override
-    protected void theChildFollowsTheSpecInTheEnd(Chaos chaos, Variant variant) {
-        var scenario = withEdits(variant, Subject.of(variant));
-        chaos.freshStarts(scenario);
-        chaos.userActions(scenario);
-        chaos.withSettledEdits().crashPoints(scenario).orThrow();
-        chaos.neighbours(scenario);
-        chaos.withSettledEdits().missedEvents(scenario).orThrow();
-        chaos.overtakingEdits(scenario);
-        chaos.play(scenario);
+    protected void theChildFollowsTheSpecInTheEnd(Chaos chaos, Variant variant) {}
+
+    @TestFactory
+    Stream<DynamicTest> itPassesAllChecks(Variant variant) {
+        return Checks.V0_4.tests(withEdits(variant, Subject.of(variant)));
     }
 }

@@ -19,15 +19,15 @@ import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Measures a test of all crash points in a new JVM, as {@code mvn test} runs it. The operator keeps a password, a database, a
- * migration Job and a web server for each stage of a shop. It uses only released API, so it also runs on the last release.
+ * migration Job and a web server for each stage of a shop. {@code -Doperatorlib.sim.runs=single} measures it without shared runs.
  */
 public final class CrashPointCost {
     record Spec(List<String> stages, String image) {}
@@ -38,18 +38,22 @@ public final class CrashPointCost {
 
     private CrashPointCost() {}
 
-    public static void main(String[] args) {
+    public static void main(String[] args) throws Throwable {
         var scenario = ChaosScenario.ofFixture("shop", CrashPointCost::startCluster, cluster -> cluster)
                 .given(SHOP, "a", new Spec(List.of("dev", "test"), "shop:1"))
                 .edit("add a stage", SHOP, "a", spec -> new Spec(List.of("dev", "test", "live"), spec.image()))
                 .edit("upgrade", SHOP, "a", spec -> new Spec(spec.stages(), "shop:2"))
                 .eventually("all stages are ready", CrashPointCost::isReady);
         long start = System.nanoTime();
-        var report = Chaos.of(1).crashPoints(scenario);
-        report.orThrow();
+        Checks.V0_4
+                .tests(scenario)
+                .filter(test -> test.getDisplayName().equals("crashPoints"))
+                .findFirst()
+                .orElseThrow()
+                .getExecutable()
+                .execute();
         System.out.printf(
-                "%d crash points in %.0f s, with %d s of CPU time%n",
-                report.runs(),
+                "all crash points in %.0f s, with %d s of CPU time%n",
                 (System.nanoTime() - start) / 1e9,
                 ProcessHandle.current().info().totalCpuDuration().orElseThrow().toSeconds());
     }
@@ -74,7 +78,7 @@ public final class CrashPointCost {
         return cluster;
     }
 
-    @SuppressWarnings("deprecation") // the last release has no applyAndWait
+    @SuppressWarnings("deprecation") // the published figures are for this plan
     private static Plan<Status> reconcile(Observed<Spec, Status> seen) {
         String image = seen.spec().image();
         var ready = seen.spec().stages().stream()

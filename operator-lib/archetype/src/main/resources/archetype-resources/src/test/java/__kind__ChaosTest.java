@@ -5,16 +5,18 @@ import static ${package}.${kind}Operator.KIND;
 import ${package}.${kind}Operator.${kind}Spec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 class ${kind}ChaosTest {
     /** Each check derives its runs from the scenario. Give the scenario an edit for each field that you add to the spec. */
-    @ChaosTest
-    void thePageHasTheTitleInTheEnd(Chaos chaos) {
+    @TestFactory
+    Stream<DynamicTest> thePageHasTheTitleInTheEnd() {
         var scenario = ChaosScenario.ofOperator("${artifactId}", ${kind}Operator::operator)
                 // runs Deployments, StatefulSets and Jobs; if you delete or wait for claims, add SimulatedStorage
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
@@ -22,13 +24,7 @@ class ${kind}ChaosTest {
                 .edit("change the title", KIND, "hello", spec -> new ${kind}Spec("Good morning", spec.page()))
                 .edit("change it back", KIND, "hello", spec -> new ${kind}Spec("Hello", spec.page()))
                 .eventually("the page has the title", ${kind}ChaosTest::hasTheTitle);
-        chaos.freshStarts(scenario); // an edited resource ends like a new one with that spec
-        chaos.userActions(scenario); // off and on, deleted children, refused edits, copies, a restart
-        chaos.withSettledEdits().crashPoints(scenario).orThrow(); // a crash or a lost reply at each write
-        chaos.neighbours(scenario); // a second resource, other controllers, quotas, the deletion
-        chaos.withSettledEdits().missedEvents(scenario).orThrow(); // each watch event comes late, or never
-        chaos.overtakingEdits(scenario); // an edit in the middle of another; needs two edits
-        chaos.play(scenario); // random faults and edits
+        return Checks.V0_4.tests(scenario); // a test for each check: crashes, outages, deletions, neighbours and more
     }
 
     private static boolean hasTheTitle(SimCluster cluster) {

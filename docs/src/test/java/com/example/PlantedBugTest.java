@@ -19,6 +19,7 @@ import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosFailure;
 import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,12 +62,23 @@ class PlantedBugTest {
 
     @Test
     void itsReportsAreThoseOfThePage(@TempDir Path folder) throws IOException {
-        var crash = catchThrowable(() -> Chaos.of(1).crashPoints(scenario()).orThrow());
+        var crash = catchThrowable(() -> run("crashPoints", folder));
         assertOnThePage(crash, 4);
-        var failure = catchThrowable(
-                () -> Chaos.of(20).into(folder).play(scenario().fault(WebsiteFaultsTest.serviceIsDeleted())));
+        var failure = catchThrowable(() -> run("randomFaults", folder));
         assertThat(failure).isInstanceOf(ChaosFailure.class);
         assertOnThePage(failure, 5);
+    }
+
+    private static void run(String check, Path folder) throws Throwable {
+        Checks.V0_4
+                .tests(
+                        scenario().fault(WebsiteFaultsTest.serviceIsDeleted()),
+                        Chaos.of(20).into(folder))
+                .filter(test -> test.getDisplayName().equals(check))
+                .findFirst()
+                .orElseThrow()
+                .getExecutable()
+                .execute();
     }
 
     private static void assertOnThePage(Throwable failure, int lines) throws IOException {

@@ -8,22 +8,23 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.chaos.Fault;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 class WebsiteFaultsTest {
 
-    @ChaosTest
-    void theTitleIsServedDespiteFaults(Chaos chaos) {
+    @TestFactory
+    Stream<DynamicTest> theTitleIsServedDespiteFaults() {
         var website = ChaosScenario.ofOperator("website", WebsiteOperator::operator)
                 .given(KIND, "hello", new WebsiteSpec("Hello", "It works."))
                 .edit("another title", KIND, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
                 .edit("the old title", KIND, "hello", spec -> new WebsiteSpec("Hello", spec.page()))
                 .eventually("the page has the title, and somebody serves it", WebsiteFaultsTest::isServed);
-        chaos.crashPoints(website).orThrow();
-        chaos.play(website.fault(serviceIsDeleted()));
+        return Checks.V0_4.tests(website.fault(serviceIsDeleted()));
     }
 
     static Fault<SimCluster> serviceIsDeleted() {

@@ -6,6 +6,9 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
 import io.operatorlib.Selection;
@@ -73,6 +76,19 @@ final class WatchExamples {
                 (site, secrets) -> secrets.apply("dns")
                         .map(DnsToken::of)
                         .orElseThrow(() -> new IllegalStateException("create the Secret dns with the key token")));
+    }
+    // endregion
+
+    // region cleanup-without-token
+    static Plan<SiteStatus> unregisterIfPossible(Observed<SiteSpec, SiteStatus> seen) {
+        boolean tokenIsGone = seen.whyUnknown(DnsToken.class)
+                .filter(cause -> cause.type() == ExternalState.Cause.Type.NOT_FOUND)
+                .isPresent();
+        if (tokenIsGone) {
+            String message = "the Secret dns is gone: remove " + seen.spec().host() + " by hand";
+            return Plan.<SiteStatus>withoutStatus().warningEvent("RecordLeft", message);
+        }
+        return SiteOperator.unregister(seen);
     }
     // endregion
 }

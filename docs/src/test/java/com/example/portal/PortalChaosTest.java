@@ -11,17 +11,21 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Resources;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.chaos.Fault;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 import testsupport.LargeOnly;
 
 @LargeOnly
 class PortalChaosTest {
-    /** A sample of the crash points and of each neighbour's runs; {@code -Doperatorlib.sim.every=1} runs all. */
-    private static final int EVERY = 8;
+    /** A sample of each check's runs; {@code -Doperatorlib.sim.every=1} runs all. */
+    private static final Chaos SAMPLE =
+            Chaos.of(Integer.getInteger(Chaos.SEEDS, 2)).every(8);
 
     private static ChaosScenario<World> withPortal(String name) {
         return ChaosScenario.ofFixture(name, World::in, World::cluster)
@@ -30,18 +34,16 @@ class PortalChaosTest {
     }
 
     // region portal-chaos
-    @ChaosTest(seeds = 2)
-    void aPortalConvergesWithOnePassword(Chaos chaos) {
+    @TestFactory
+    Stream<DynamicTest> aPortalConvergesWithOnePassword() {
         var scenario = withPortal("portal")
                 .patch("renew the certificate", SECRETS + "/tls", "{\"data\": {\"tls.crt\": \"Yg==\"}}")
                 .patch("disable the ingress", ID, "{\"spec\": {\"ingress\": {\"enabled\": false}}}")
                 .patch("scale", ID, "{\"spec\": {\"instances\": 3}}")
                 .invariant("the TLS Secret and one password", world -> world.made("secrets") <= 2)
                 .eventually("the Portal is as desired", PortalChaosTest::portalIsAsDesired);
-        chaos.every(EVERY).crashPoints(scenario).orThrow();
-        chaos.every(EVERY).freshStarts(scenario);
-        chaos.every(EVERY).neighbours(scenario);
-        chaos.play(scenario.fault(Fault.deletion(World::cluster, "/api/v1/namespaces/default/services")));
+        var lostService = Fault.deletion(World::cluster, "/api/v1/namespaces/default/services");
+        return Checks.V0_4.tests(scenario.fault(lostService), SAMPLE);
     }
     // endregion
 
@@ -57,17 +59,15 @@ class PortalChaosTest {
                 && world.cluster().get(INGRESS).isPresent() == exposed;
     }
 
-    @ChaosTest(seeds = 2)
-    void aTenantIsImportedOnceAndRemoved(Chaos chaos) {
+    @TestFactory
+    Stream<DynamicTest> aTenantIsImportedOnceAndRemoved() {
         var scenario = withPortal("tenant")
                 .given(World.TENANT)
                 .edit("rename", world -> world.cluster().patchIfThere(ACME, "{\"spec\": {\"displayName\": \"Inc\"}}"))
                 .edit("delete", world -> world.cluster().delete(ACME))
                 .invariant("one import", world -> world.made("jobs.batch") <= 1)
                 .eventually("the tenant is as desired", PortalChaosTest::tenantIsAsDesired);
-        chaos.every(EVERY).crashPoints(scenario).orThrow();
-        chaos.every(EVERY).neighbours(scenario);
-        chaos.play(scenario);
+        return Checks.V0_4.tests(scenario, SAMPLE);
     }
 
     private static boolean tenantIsAsDesired(World world) {

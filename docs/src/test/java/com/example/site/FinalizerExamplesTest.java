@@ -88,4 +88,21 @@ class FinalizerExamplesTest {
         assertThat(cluster.get(SITE, "deleted")).isEmpty();
         assertThat(unregistered).containsOnly("deleted.example.com");
     }
+
+    @Test
+    void aCleanupIsSkippedOnlyWhenItsSecretIsGone() {
+        release = WatchExamples.withToken(sites).cleanup("example.com/dns-record", WatchExamples::unregisterIfPossible);
+        var cluster = start("without", "with");
+        cluster.delete(SITE, "without");
+        sim.pass(SOON);
+        assertThat(cluster.get(SITE, "without")).isEmpty();
+        assertThat(cluster.list("/api/v1/events").toString()).contains("RecordLeft");
+
+        cluster.create("/api/v1/namespaces/default/secrets", """
+                {"metadata": {"name": "dns"}, "stringData": {"token": "t"}}""");
+        sim.pass(SOON);
+        cluster.delete(SITE, "with");
+        sim.pass(SOON);
+        assertThat(unregistered).containsOnly("with.example.com");
+    }
 }

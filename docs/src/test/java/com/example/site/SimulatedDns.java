@@ -19,7 +19,8 @@ final class SimulatedDns implements Dns {
 
     @Override
     public DnsRecord get(String host) {
-        return ports.call("dns get " + host, () -> new DnsRecord(records.getOrDefault(host, "")));
+        return ports.call(
+                "dns get " + host, () -> new DnsRecord(records.getOrDefault(host, "")), SimulatedDns::noReply);
     }
 
     @Override

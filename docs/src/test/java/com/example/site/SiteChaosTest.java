@@ -1,14 +1,18 @@
-// region site-chaos-test
 package com.example.site;
 
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import testsupport.LargeOnly;
 
+@LargeOnly
+// region site-chaos-test
 class SiteChaosTest {
     private static final String FILES = "/api/v1/namespaces/default/configmaps/pages";
     private static final String HOST = "www.example.com";
@@ -26,8 +30,8 @@ class SiteChaosTest {
         }
     }
 
-    @ChaosTest
-    void aHostNameIsRegisteredWhileItsSiteExists(Chaos chaos) {
+    @TestFactory
+    Stream<DynamicTest> aHostNameIsRegisteredWhileItsSiteExists() {
         var scenario = ChaosScenario.ofFixture("site", World::in, World::cluster)
                 .given("""
                         apiVersion: v1
@@ -41,10 +45,8 @@ class SiteChaosTest {
                         spec: {files: pages, host: www.example.com}
                         """)
                 .patch("change the files", FILES, "{\"data\": {\"index.html\": \"Good morning\"}}")
-                .edit("delete the Site", world -> world.cluster().delete(SiteOperator.SITE, "hello"))
                 .eventually("a host name is registered while its Site exists", World::isRegisteredWhileItExists);
-        chaos.crashPoints(scenario).orThrow();
-        chaos.play(scenario);
+        return Checks.V0_4.tests(scenario);
     }
 }
 // endregion

@@ -11,6 +11,7 @@ import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosReport;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.chaos.Fault;
 import io.operatorlib.testing.chaos.Neighbour;
 import io.operatorlib.testing.chaos.UserAction;
@@ -18,10 +19,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import testsupport.LargeOnly;
 
 class GreetingChaosTest {
+    @LargeOnly
+    // region all-checks
+    @TestFactory
+    Stream<DynamicTest> thePageShowsTheText() {
+        var scenario = ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
+                .given(GREETING, "hello", new GreetingSpec("hello"))
+                .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
+                .edit("say hello", GREETING, "hello", spec -> new GreetingSpec("hello"))
+                .eventually("the page shows the text", GreetingChaosTest::showsTheText);
+        return Checks.V0_4.tests(scenario);
+    }
+    // endregion
 
     // region chaos-test
     @ChaosTest

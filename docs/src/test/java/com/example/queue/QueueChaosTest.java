@@ -1,0 +1,31 @@
+package com.example.queue;
+
+import static com.example.queue.QueueOperator.QUEUE;
+
+import com.example.queue.QueueOperator.QueueSpec;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.Checks;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import testsupport.LargeOnly;
+
+/** A sample of each check's runs; {@code -Doperatorlib.sim.every=1} runs all. */
+@LargeOnly
+class QueueChaosTest {
+
+    @TestFactory
+    Stream<DynamicTest> itPassesAllChecks() {
+        var scenario = ChaosScenario.ofOperator(
+                        "queue", () -> QueueOperator.withAdmission(QueueOperator.operator(() -> "token")))
+                .given(QUEUE, "orders", new QueueSpec(2, null))
+                .edit("grow", QUEUE, "orders", spec -> new QueueSpec(3, spec.topic()))
+                .eventually(
+                        "the token is stored",
+                        cluster -> cluster.get(V1Secret.class, "orders-token").isPresent());
+        return Checks.V0_4.tests(
+                scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
+    }
+}

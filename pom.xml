@@ -662,6 +662,7 @@
                   <operatorlib.plans.sequences>600</operatorlib.plans.sequences>
                   <operatorlib.expiry.seeds>10000</operatorlib.expiry.seeds>
                   <operatorlib.sim.every>1</operatorlib.sim.every>
+                  <operatorlib.sim.runs>single</operatorlib.sim.runs>
                   <operatorlib.mistakes.every>1</operatorlib.mistakes.every>
                   <operatorlib.guidelines.every>12</operatorlib.guidelines.every>
                   <operatorlib.sim.seeds>20</operatorlib.sim.seeds>

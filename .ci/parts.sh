@@ -75,7 +75,9 @@ run_simulations() {
 
 run_integration() { run_tests 0 integration -T2 -Pintegration "$(by_level -DexcludedGroups -Dgroups)=slow" -DskipTests verify; }
 
-run_e2e() { run_tests 0 e2e -T1 -Pe2e "$(by_level -DexcludedGroups -Dgroups)=slow" -DskipTests verify; }
+run_e2e() {
+  run_tests 0 e2e -T1 -Pe2e "$(by_level -DexcludedGroups -Dgroups)=slow" "-Dsample.skipped=$(by_level true false)" -DskipTests verify
+}
 
 run_image() {
   local archive=etcd-operator/target/etcd-operator-image.tar

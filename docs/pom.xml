@@ -13,6 +13,8 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <skipITs>false</skipITs>
+    <!-- the gate does not build the samples, because SamplesE2E is slow -->
+    <sample.skipped>${skipITs}</sample.skipped>
     <!-- of the JOSDK sample: one trial, and not the planted bugs -->
     <sample.trial>killed-after patch configmaps a in step 2</sample.trial>
     <sample.excluded>planted-bugs</sample.excluded>
@@ -192,7 +194,7 @@
               <mergeUserSettings>true</mergeUserSettings>
               <scope>test</scope>
               <skipInstallation>${skipITs}</skipInstallation>
-              <skipInvocation>${skipITs}</skipInvocation>
+              <skipInvocation>${sample.skipped}</skipInvocation>
               <goals>
                 <goal>verify</goal>
               </goals>

@@ -13,8 +13,6 @@
   <description>Injects a fault at each write of any Kubernetes operator and reports wrong end states, as a command or from JUnit.</description>
 
   <properties>
-    <!-- Failsafe reads it, so that slow integration tests run only in the large and nightly builds -->
-    <excludedGroups>${test.excluded}</excludedGroups>
     <module.name>io.operatorlib.crashtest</module.name>
   </properties>
 

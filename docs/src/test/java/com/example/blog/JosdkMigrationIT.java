@@ -27,9 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Replaces JOSDK's dependent resources and a CRD of fabric8's generator on a real kube-apiserver, without operator-lib-fabric8. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Slow
 class JosdkMigrationIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final String MERGE = "application/merge-patch+json";

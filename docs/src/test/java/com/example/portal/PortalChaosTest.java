@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
-@LargeOnly
+@Slow
 class PortalChaosTest {
     /** A sample of each check's runs; {@code -Doperatorlib.sim.every=1} runs all. */
     private static final Chaos SAMPLE =

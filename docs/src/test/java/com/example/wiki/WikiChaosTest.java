@@ -11,10 +11,10 @@ import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** A sample of each check's runs; {@code -Doperatorlib.sim.every=1} runs all. */
-@LargeOnly
+@Slow
 class WikiChaosTest {
 
     @TestFactory

@@ -11,8 +11,8 @@ import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import testsupport.LargeOnly;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /** The life of a wiki has each of the steps that manage children. */
 class WikiOperatorTest {
@@ -22,7 +22,7 @@ class WikiOperatorTest {
     private static final String JOB = "/apis/batch/v1/namespaces/default/jobs/docs-migration";
     private static final Duration SOON = Duration.ofMinutes(5);
 
-    @LargeOnly
+    @Slow
     @Test
     void eachStepSurvivesCrashesAndLostReplies() {
         var report = CrashPoints.sample("wiki", 1, Samples.size(7, 1), WikiOperatorTest::live);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 class GreetingChaosTest {
     @LargeOnly
@@ -109,7 +110,7 @@ class GreetingChaosTest {
         assertThat(chaos.userActions(single).times()).doesNotContainKey("EXPORTED_COPY");
     }
 
-    @LargeOnly
+    @Slow
     // region replicas
     @ChaosTest
     void onlyTheLeaderWrites(Chaos chaos) {

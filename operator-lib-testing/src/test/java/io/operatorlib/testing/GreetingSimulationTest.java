@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 class GreetingSimulationTest {
     record GreetingSpec(String text) {}
@@ -82,7 +82,7 @@ class GreetingSimulationTest {
                 .isPresent();
     }
 
-    @LargeOnly
+    @Slow
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void theGreetingOperatorConvergesFromACrashAtEachOfItsEffects(long seed) {

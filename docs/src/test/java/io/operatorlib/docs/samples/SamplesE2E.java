@@ -14,9 +14,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 
 /** Each sample starts from its packaged form, reconciles a resource over HTTPS, and ends at SIGTERM. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class SamplesE2E {
     private static final String CLASS_PATH = "app.jar" + File.pathSeparator + "lib/*";
     private static final String GREETING_OPERATOR = "com.example.greeting.GreetingOperator";

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Backups and restores with the Jobs that the operator creates, on real etcd. */
 @ExtendWith(SharedCluster.Resolver.class)
@@ -57,6 +58,7 @@ class BackupE2E {
 
     /** The manifest names neither a region nor an endpoint: both are in the Secret, in the files of the AWS command line. */
     @Test
+    @Slow
     void theCoreOsOperatorsManifestOfPeriodicBackupsStoresSnapshotsOnS3(@TempDir Path folder) throws Exception {
         Path program = Programs.s3Server();
         var admin = shared.namespace("backup-coreos");
@@ -90,6 +92,7 @@ class BackupE2E {
     }
 
     @Test
+    @Slow
     void aClusterWithAuthenticationGrowsAndIsBackedUpWithTheUserOfASecret() throws Exception {
         var admin = shared.namespace("backup-user");
         admin.apply(EtcdAdmin.cluster("db", 1, shared.newestEtcd()));

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** What the documentation tells users to do with kubectl, on a local cluster with real etcd. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
+@Slow
 class KubectlE2E {
     @Test
     void aMemberIsReachedByPortForwardAndSurvivesAnUninstallOfTheOperator(@TempDir Path folder) throws Exception {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 
 /**
  * Defragmentation and the quota with real etcd, under a writer.
@@ -88,6 +89,7 @@ class MaintenanceE2E {
     }
 
     @Test
+    @Slow
     void aFullDatabaseAcceptsWritesAgainOrTheConditionSaysWhyNot() throws InterruptedException {
         var db = new Database("full", shared.newestEtcd(), ", options: {quotaBackendBytes: 16Mi}");
         try (var writer = LoadWriter.paced("load/", db::endpoints)) {

@@ -22,6 +22,7 @@ import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
+import testsupport.Slow;
 
 /** {@code ./quickstart} from its first line to its last process, for a user who is not root, in folders with a space. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -50,6 +51,7 @@ class QuickstartE2E {
     }
 
     @Test
+    @Slow
     void ctrlCLeavesNeitherAProcessNorADirectory(@TempDir Path folder) throws Exception {
         try (var run = new Run(folder)) {
             run.await("three healthy voters");
@@ -66,6 +68,7 @@ class QuickstartE2E {
     }
 
     @Test
+    @Slow
     void withKeepTheClusterStaysUntilCtrlC(@TempDir Path folder) throws Exception {
         try (var run = new Run(folder, "--keep")) {
             run.await("The cluster stays up");

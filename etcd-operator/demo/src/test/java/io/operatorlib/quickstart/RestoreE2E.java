@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Command;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /**
  * The recovery of a cluster of real etcd that has lost its quorum for good: {@code -Doperatorlib.recoveries=50} for more seeds. A
@@ -35,6 +36,7 @@ import testsupport.Samples;
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
+@Slow
 class RestoreE2E {
     private static final KindRef RESTORES =
             new KindRef("etcd.database.coreos.com", "v1", "EtcdRestore", "etcdrestores", true);

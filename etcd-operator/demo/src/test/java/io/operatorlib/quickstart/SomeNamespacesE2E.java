@@ -13,10 +13,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** The operator as the chart installs it for some namespaces, one of which has been deleted since. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(600)
+@Slow
 class SomeNamespacesE2E {
     @Test
     void itRunsAndBacksUpAClusterWithTheRolesOfOneNamespace(@TempDir Path folder) throws Exception {

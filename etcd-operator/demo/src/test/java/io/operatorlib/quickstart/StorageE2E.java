@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 
 /** Clusters with their data on volumes, with real etcd. */
 @ExtendWith(SharedCluster.Resolver.class)
@@ -75,6 +76,7 @@ class StorageE2E {
     }
 
     @Test
+    @Slow
     void withRetentionDeleteUnusedVolumesAreDeleted() {
         var db = new TestNamespace("sleep-delete", "Delete");
         db.create();
@@ -89,6 +91,7 @@ class StorageE2E {
     }
 
     @Test
+    @Slow
     void withRetentionRetainUnusedVolumesAreKept() {
         var db = new TestNamespace("sleep-retain", "Retain");
         db.create();

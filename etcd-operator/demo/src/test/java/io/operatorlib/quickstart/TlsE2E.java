@@ -35,6 +35,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Encrypted clusters of real etcd, and an application with the certificate that the operator issues for it. */
 @ExtendWith(SharedCluster.Resolver.class)
@@ -90,6 +91,7 @@ class TlsE2E {
 
     /** All members restart one after the other to trust another authority, and get certificates from it. */
     @Test
+    @Slow
     void aClusterWhoseAuthorityWasDeletedGetsAnotherOne() throws InterruptedException {
         admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd())
                 + "  storage: {persistent: {size: 1Gi}}\n  tls: {clients: Required}\n");
@@ -117,6 +119,7 @@ class TlsE2E {
 
     /** The operator reaches the members with the certificates with which they have started, whatever the spec names. */
     @Test
+    @Slow
     void aClusterChangesFromIssuedCertificatesToNamedSecretsToAnotherCaAndToPlainText() throws InterruptedException {
         admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd())
                 + "  storage: {persistent: {size: 1Gi}}\n  tls: {clients: Required}\n");
@@ -136,6 +139,7 @@ class TlsE2E {
     }
 
     @Test
+    @Slow
     void aClusterWithUsersAndASecretLikeCertManagersIsBackedUpAndRestoredFromAMember(@TempDir Path folder)
             throws Exception {
         Programs.onPath("openssl");
@@ -175,6 +179,7 @@ class TlsE2E {
     }
 
     @Test
+    @Slow
     void theLongestNamesWorkWithUsersAnotherDomainAndNoClientCertificatesInBackupsAndRestores() {
         var wide = shared.namespace("0" + "s".repeat(62));
         String name = "n".repeat(52);

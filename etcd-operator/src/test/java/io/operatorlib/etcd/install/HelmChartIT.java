@@ -301,6 +301,7 @@ final class HelmChartIT {
     }
 
     @Test
+    @Slow
     void aReleaseIsInstalledChangedUninstalledAndInstalledAgain() throws Exception {
         Path kubectl = Programs.kubernetes().resolve("kubectl");
         Path values = Files.writeString(folder.resolve("values.yaml"), EVERY_VALUE);

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Backups and restores on the model of etcd, with crashes and lost replies at a sample of the operator's crash points. */
 @LargeOnly
@@ -88,6 +90,7 @@ class EtcdBackupTest {
     }
 
     @Test
+    @Sampled
     void eachBackupIsTakenOnceAndReportedAtEachCrashPoint() {
         var runs = new CrashSample(5, 1).run("backup", 1, this::takeOneSnapshotAndThenMoreOnASchedule);
         System.out.println(FaultReport.summary(List.of(runs)));
@@ -95,6 +98,7 @@ class EtcdBackupTest {
     }
 
     @Test
+    @Slow
     void aRestoredClusterHasTheDataOfTheSnapshotAtEachCrashPoint() {
         var runs = new CrashSample(5, 1).run("restore", 1, sim -> restoreIntoANewCluster(sim, 1));
         System.out.println(FaultReport.summary(List.of(runs)));

@@ -8,6 +8,7 @@ import io.operatorlib.testing.chaos.ChaosScenario;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 
 /**
@@ -15,6 +16,7 @@ import testsupport.Samples;
  * several with {@code -Plarge}, and thousands with {@code -Pnightly}.
  */
 @LargeOnly
+@Sampled
 class EtcdChaosTest {
     /** Two observations of etcd. The longer scenarios would find slower periodic writes. */
     private static final Duration QUIET = Duration.ofSeconds(30);

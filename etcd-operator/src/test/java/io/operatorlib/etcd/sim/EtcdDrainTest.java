@@ -9,11 +9,11 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** A node is drained a few milliseconds after the cluster was told to shrink. */
 @Execution(ExecutionMode.CONCURRENT)
-@LargeOnly
+@Slow
 class EtcdDrainTest {
     /** After this time at the latest, a member has been removed while its pod still counts for the budget. */
     private static final int MILLIS = 12;

@@ -14,10 +14,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /** The etcd operator and the seven operator guidelines of CoreOS, and its neighbours. */
 @LargeOnly
+@Sampled
 class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     private static final String UPGRADE = "version 3.7.3";
 
@@ -52,6 +55,7 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     }
 
     @Test
+    @Slow
     void itGetsAlongWithItsNeighboursWithAStandbyVolumesBackupsAndRestores() {
         for (var scenario : List.of(installed(), backedUp(), restored())) {
             var report = chaos().neighbours(scenario.quietFor(Duration.ofMinutes(1)));

@@ -13,15 +13,15 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import testsupport.LargeOnly;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /**
  * The operator on the model of etcd misses a sample of watch events, in alternating ways. {@code -Doperatorlib.blind.whole=true}
  * covers every event in every way, in all scenarios.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@LargeOnly
+@Slow
 class EtcdMissedEventsTest {
     private static final boolean ALL = Boolean.getBoolean("operatorlib.blind.whole");
 

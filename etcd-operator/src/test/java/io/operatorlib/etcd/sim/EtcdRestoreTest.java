@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /**
  * Restores of a running cluster, and the recovery of one that has lost its quorum, with crashes and lost replies at a sample of
@@ -126,6 +128,7 @@ class EtcdRestoreTest {
     }
 
     @Test
+    @Sampled
     void aClusterGoesBackToItsSnapshotOnceAtEachCrashPoint() {
         var runs = new CrashSample(7, 1).run("restore in place", 1, sim -> restoreARunningCluster(sim, 1, true));
         System.out.println(FaultReport.summary(List.of(runs)));
@@ -140,6 +143,7 @@ class EtcdRestoreTest {
     }
 
     @Test
+    @Slow
     void aClusterWithTlsGoesBackToItsSnapshot() {
         try (var sim = Sim.seeded(1)) {
             restore(sim, 3, running(sim, 3, true, "{\"clients\": \"Required\"}"));
@@ -147,6 +151,7 @@ class EtcdRestoreTest {
     }
 
     @Test
+    @Slow
     void aClusterWithoutQuorumIsRecoveredFromItsSurvivorAtEachCrashPoint() {
         var runs = new CrashSample(17, 5).run("recovery", 1, sim -> recoverFromASurvivor(sim, true));
         System.out.println(FaultReport.summary(List.of(runs)));

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** The operator with its shipped role on the model of etcd, crashed before and after its writes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@LargeOnly
+@Slow
 class EtcdSimulationTest {
     /** Seeds for each scenario: {@code -Doperatorlib.sim.seeds=20} for a longer run. */
     private static final int SEEDS = Integer.getInteger("operatorlib.sim.seeds", 1);

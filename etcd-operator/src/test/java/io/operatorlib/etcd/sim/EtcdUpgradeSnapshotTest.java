@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Upgrades that wait for a snapshot, on the model of etcd. */
 @LargeOnly
@@ -60,6 +61,7 @@ class EtcdUpgradeSnapshotTest {
     }
 
     @Test
+    @Slow
     void oneSnapshotPrecedesTheUpgradeAfterACrashAtEachWrite() {
         var runs = CRASHES.run("snapshot before an upgrade", 1, sim -> {
             var cluster = running(sim, 1);
@@ -79,6 +81,7 @@ class EtcdUpgradeSnapshotTest {
     }
 
     @Test
+    @Slow
     void anUpgradeThroughSeveralVersionsHasOneSnapshotAndADowngradeHasAnother() {
         try (var sim = Sim.seeded(1)) {
             var cluster = running(sim, 3);
@@ -130,6 +133,7 @@ class EtcdUpgradeSnapshotTest {
     }
 
     @Test
+    @Slow
     void aSnapshotFromBeforeALongPauseIsTakenAgain() {
         try (var sim = Sim.seeded(1)) {
             var cluster = running(sim, 1);

@@ -22,8 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Changes of a running cluster on the model of etcd, which knows what happens to members that skip a minor version. */
 @LargeOnly
@@ -68,6 +70,7 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Slow
     void aVersionThatIsSetBackJustBeforeEtcdAgreesOnTheNewOneIsReached(boolean persistent) {
         for (int millis = 0; millis <= 2_800; millis += 400) {
             try (var sim = Sim.seeded(1)) {
@@ -114,6 +117,7 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void oneEditUpgradesAClusterThroughThreeMinorVersionsAndOneBack(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
             cluster.version("3.7.3");
@@ -125,6 +129,7 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Slow
     void anUpgradeWaitsForItsMembersOnlyAndAlwaysShowsItsProgress(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
             for (int size : List.of(5, 3, 5, 3, 5, 3)) { // many actions that do not change the cluster version
@@ -147,6 +152,7 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void anOldPatchReleaseIsLeftByAllMembersBeforeTheNextMinorVersion(boolean persistent) {
         play(persistent, "3.5.16", cluster -> {
             cluster.version("3.6.16");
@@ -206,6 +212,7 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void anOptionReachesAllMembers(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("options", "{\"maxTxnOps\": 256}");
@@ -225,6 +232,7 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void anImageThatCannotBePulledCostsOneMemberUntilItIsCorrected(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.editSpec("image", "\"nonexistent/etcd:v3.6.16\"");
@@ -237,6 +245,7 @@ class EtcdUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void anImageWithAnotherReleaseReachesNoSecondMember(boolean persistent) {
         play(persistent, "3.6.16", cluster -> {
             cluster.runtime().contains("mirror/etcd:v3.6.20", "3.6.11");

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Command;
+import testsupport.Slow;
 
 /** Whole searches, on an operator that opens an external account for the ConfigMap {@code order}, and then notes that. */
 class CrashTestsIT {
@@ -159,6 +160,7 @@ class CrashTestsIT {
     }
 
     @Test
+    @Slow
     void aWrongStateThatDoesNotRecurFails() {
         int firstTrial = 4;
         var tests = ordered()
@@ -173,6 +175,7 @@ class CrashTestsIT {
     }
 
     @Test
+    @Slow
     void aStateThatIsRightWithinThePatiencePassesEvenIfOnlyOneRunIsSlow() {
         int firstTrial = 4;
         var calls = new AtomicInteger();
@@ -220,6 +223,7 @@ class CrashTestsIT {
     }
 
     @Test
+    @Slow
     void aMissingPermissionFailsAndWebhooksAreLeftOut() throws IOException {
         Path manifest = Files.writeString(folder.resolve("install.yaml"), """
                 apiVersion: apps/v1
@@ -287,6 +291,7 @@ class CrashTestsIT {
     }
 
     @Test
+    @Slow
     void aSignalEndsTheRunsAndDeletesTheirFiles() throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         try (var jvm = Command.java(

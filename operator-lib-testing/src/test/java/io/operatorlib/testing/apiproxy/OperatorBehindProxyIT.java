@@ -25,10 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** An operator whose way to an API server is as bad as it can be, at every point of a bulletin's life. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
+@Slow
 class OperatorBehindProxyIT {
     /** They wait most of their time. */
     private static final int AT_ONCE = 6;

@@ -27,10 +27,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.ChildProcess;
 import testsupport.Programs;
 import testsupport.Servers;
+import testsupport.Slow;
 
 /** A real kube-apiserver with its controller manager keeps the contracts of a control plane, so they are what Kubernetes does. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class RealControlPlaneIT implements EscalationContract, NamespaceDeletionContract {
     private KubeApiServerProcess server;
     private ChildProcess controllers;

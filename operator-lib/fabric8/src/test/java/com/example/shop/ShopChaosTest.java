@@ -6,9 +6,9 @@ import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.ChaosTest;
 import io.operatorlib.testing.cluster.SimulatedStorage;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
-@LargeOnly
+@Slow
 class ShopChaosTest {
     // region chaos
     @ChaosTest(seeds = 1)

@@ -6,12 +6,14 @@ import io.operatorlib.testing.story.Teller;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import testsupport.Slow;
 
 /**
  * What {@code ./quickstart postgres} tells; half of it, where the property {@code operatorlib.postgres.whole} is not set.
  * Then what only a test does: faults that come by seed.
  */
 @Timeout(3600) // it takes about a minute where nothing else runs; fifty episodes take a quarter of an hour
+@Slow
 class DemoE2E {
     /** What the simulation cannot show: the clock of a process that stands still, and the gate in front of real PostgreSQL. */
     private static final List<Fault> USUAL = List.of(Fault.FROZEN);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** {@code Ready} tells what a new client gets, and a client gets a primary whenever there can be one. */
 @LargeOnly
@@ -95,6 +96,7 @@ class AvailabilityTest {
     }
 
     @Test
+    @Slow
     void aDeletedSecretStopsNoFailover() {
         create(3);
         cluster.cluster().delete("/api/v1/namespaces/default/secrets/db-passwords");

@@ -16,10 +16,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 
 /** The real operator and the real instances on the model of PostgreSQL, under their shipped roles, with seeded faults. */
 @LargeOnly
+@Sampled
 class PostgresChaosTest {
     private final InstallManifestRbac role = TestCluster.shippedRole();
 

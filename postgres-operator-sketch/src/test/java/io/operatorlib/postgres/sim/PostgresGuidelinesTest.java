@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
+import testsupport.Samples;
 
 /** The PostgreSQL operator, as it is installed with two replicas, under the operator guidelines and beside its neighbours. */
 @LargeOnly
+@Sampled
 class PostgresGuidelinesTest extends OperatorContract<TestCluster> {
     private static final String UPGRADE = "image 15.9";
 
@@ -67,6 +70,6 @@ class PostgresGuidelinesTest extends OperatorContract<TestCluster> {
 
     @Override
     protected Chaos chaos() {
-        return Chaos.of(1).every(100).over(Duration.ofMinutes(2));
+        return Chaos.of(1).every(Samples.size(400, 100)).over(Duration.ofMinutes(2));
     }
 }

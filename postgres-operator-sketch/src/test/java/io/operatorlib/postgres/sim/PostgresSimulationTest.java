@@ -17,9 +17,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
-import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /**
  * The real operator and the real instances on the model of PostgreSQL, under their shipped roles, killed at each of
@@ -114,7 +114,7 @@ class PostgresSimulationTest {
         cluster.isAtRest();
     }
 
-    @LargeOnly
+    @Slow
     @TestFactory
     List<DynamicTest> itConvergesFromACrashAtEachOfItsEffects() {
         var tests = new ArrayList<DynamicTest>();

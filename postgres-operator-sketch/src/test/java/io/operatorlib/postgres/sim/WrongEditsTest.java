@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /**
  * A user makes a wrong edit, the primary's pod is lost, and the user reverts the edit. The model's clients judge: no commit is
  * lost, and {@code Ready} agrees with them.
  */
-@LargeOnly
+@Slow
 class WrongEditsTest {
     /** Longer than a failover with a Lease of five seconds, and than a new pod. */
     private static final Duration SETTLES = Duration.ofSeconds(15);

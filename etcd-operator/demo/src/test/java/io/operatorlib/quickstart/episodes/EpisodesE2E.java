@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import testsupport.Prerequisites;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Seeded faults on real etcd processes: {@code -Doperatorlib.episodes=200} for a longer run. */
 @Isolated("several clusters under load starve other tests")
+@Slow
 class EpisodesE2E {
     private static final int EPISODES = Integer.getInteger("operatorlib.episodes", 10);
     private static final long FIRST = Long.getLong("operatorlib.episodes.first", 1);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Slow;
 
 /**
  * Corrupt members and changes of the storage on real etcd. {@code -Doperatorlib.integrity.all=true} changes a byte on each version,
@@ -63,6 +64,7 @@ final class IntegrityE2E {
 
     @ParameterizedTest
     @MethodSource("damages")
+    @Slow
     void aMemberWithOneChangedByteIsReplaced(Damage damage) throws InterruptedException {
         // with the alarm, only that makes a comparison due
         create(
@@ -116,6 +118,7 @@ final class IntegrityE2E {
     }
 
     @Test
+    @Slow
     void membersGetVolumesThenLargerOnesThenAnotherClass() throws InterruptedException {
         int size = ALL ? 3 : 1;
         create(size, 6, "", "");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** {@code kubectl etcd} as it is shipped, with real kubectl and real etcd that requires TLS and users. */
 @ExtendWith(SharedCluster.Resolver.class)
@@ -85,6 +86,7 @@ class PluginE2E {
     }
 
     @Test
+    @Slow
     void requestsEndOnlyWhenTheyAreCarriedOutAndMistakesAreExplained(@TempDir Path home) {
         var admin = shared.namespace("plugin-requests");
         var user = user("plugin-requests", home);

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 
 /**
@@ -42,6 +43,7 @@ final class CertificateLifetimesTest {
 
     @LargeOnly
     @Test
+    @Sampled
     void noConnectionFailsBecauseOfACertificate() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             new Run(seed, 100).live();

@@ -30,6 +30,7 @@ import testsupport.Checkout;
 import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Snapshots of real etcd that was itself restored, compacted, alarmed, or is large. */
 final class RestoredSnapshotIT {
@@ -311,6 +312,7 @@ final class RestoredSnapshotIT {
 
     /** A Job has 384 MiB, of which half is the heap. This process gets a third of that heap. */
     @Test
+    @Slow
     void threeMillionKeysAreVerifiedInLessThanTheMemoryOfAJob() throws Exception {
         try (var server = EtcdServer.start(Programs.etcd(), folder, Loopback.host(), "--max-txn-ops=10000")) {
             long revision = 0;

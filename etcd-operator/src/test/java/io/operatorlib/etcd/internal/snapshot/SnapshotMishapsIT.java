@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** What happens to backups in ordinary use: full volumes, wrong clocks, copied folders, and slips in names and Secrets. */
 final class SnapshotMishapsIT {
@@ -97,6 +98,7 @@ final class SnapshotMishapsIT {
     }
 
     @Test
+    @Slow
     void aLowerNumberToKeepMakesRoomOnAFullVolume() throws Exception {
         for (int i = 0; i < 3; i++) {
             save();

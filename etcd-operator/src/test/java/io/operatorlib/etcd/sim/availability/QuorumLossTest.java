@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Members lose their data or their nodes, one or a majority at a time. */
 @LargeOnly
@@ -165,6 +166,7 @@ class QuorumLossTest {
     }
 
     @Test
+    @Slow
     void aSlowRestartAndASlowWakeUpRaiseNoAlarmAndVolumesLostInHibernationDo() {
         try (var sim = Sim.seeded(1)) {
             var cluster = running(sim, 3);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** The placement of members while nodes come and go. */
 @LargeOnly
@@ -54,6 +55,7 @@ class SpreadingTest {
     }
 
     @Test
+    @Slow
     void membersAreSpreadAtEachCrashPoint() {
         var runs = new CrashSample(5, 2).run("spread", 1, sim -> {
             var nodes = crowded(sim, true, false);
@@ -66,6 +68,7 @@ class SpreadingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Slow
     void attemptsThatTheSchedulerRefusesTouchNoVoterAndBecomeRare(boolean readsNodes) {
         try (var sim = Sim.seeded(1)) {
             var nodes = crowded(sim, readsNodes, true);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** The history of a cluster is deleted only after its uploader has read it, or has had the time for that. */
 @LargeOnly
@@ -53,6 +54,7 @@ final class CatchUpTest {
     }
 
     @Test
+    @Slow
     void anUploaderThatNeverCatchesUpDoesNotPreventTheRecoveryAtAnyCrashPoint() {
         var runs = new CrashSample(15, 1).run("catch-up", 1, sim -> {
             var cluster = fill(sim);

@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** The uploader of an EtcdBackup, and what the status says about it. */
 @LargeOnly
 final class ContinuousBackupTest {
     @Test
+    @Slow
     void theUploaderFollowsTheSpecAtEachCrashPoint() {
         var runs = new CrashSample(15, 1).run("continuous", 1, sim -> {
             var cluster = BackedUpCluster.start(sim);

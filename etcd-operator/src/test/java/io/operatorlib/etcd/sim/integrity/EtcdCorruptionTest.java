@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.ShortCase;
 
 /** Corrupt members on the model of etcd, in which a new member copies the damage of the leader. */
@@ -26,6 +27,7 @@ class EtcdCorruptionTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test
+    @Sampled
     void aCorruptLeaderIsReplacedAfterAFaultAtEachWriteAlthoughTheAlarmNamesAFollower() {
         var report = CRASHES.run("a corrupt leader", 1, sim -> {
             var cluster = running(sim, 3);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.Samples;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Changes of the storage on the model of etcd, which checks that no acknowledged write is lost. */
 @LargeOnly
@@ -58,6 +59,7 @@ class EtcdStorageTest {
 
     @ParameterizedTest
     @MethodSource("changes")
+    @Slow
     void aChangeIsCompletedAfterAFaultAtEachWrite(Consumer<TestCluster> change) {
         var report = CRASHES.run("storage", 1, sim -> {
             var cluster = cluster(sim);

@@ -21,8 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Maintenance on the model of etcd, which checks that only one member is taken down, never the leader, and only while all serve. */
 @LargeOnly
@@ -83,6 +85,7 @@ class EtcdMaintenanceTest {
 
     @ParameterizedTest
     @MethodSource("names")
+    @Sampled
     void aFaultAtAWriteChangesNothing(String name) {
         System.out.println(CRASHES.run(
                 name, 1, sim -> Objects.requireNonNull(stories().get(name)).accept(sim)));
@@ -148,6 +151,7 @@ class EtcdMaintenanceTest {
     /** The last outdated member is silent while it is defragmented, which the rollout must not try to repair. */
     @ParameterizedTest
     @CsvSource({"3, false, 1", "3, true, 3", "1, true, 1"})
+    @Slow
     void aLearnerThatCannotStartDoesNotProlongTheAlarm(int size, boolean rollout, int nthNewMember) {
         play(size, false, "2Gi", user -> {
             if (rollout) {
@@ -281,6 +285,7 @@ class EtcdMaintenanceTest {
 
     /** All within two minutes, so that most faults hit maintenance. */
     @Test
+    @Slow
     void maintenanceRecoversFromAllFaults() {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-maintained",

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /**
  * Makes each of the {@link WrongEdits} in each state of a cluster, with one and three members, with and without volumes, and then
@@ -55,6 +57,7 @@ class MistakesTest {
 
     @LargeOnly
     @Test
+    @Sampled
     void aMistakeIsNamedAndCanBeRepairedInEveryState() throws IOException {
         var cases = select();
         var findings = new ArrayList<Finding>();
@@ -93,7 +96,7 @@ class MistakesTest {
     }
 
     /** Two causes meet in each of these, and the samples are too small to have them. */
-    @LargeOnly
+    @Slow
     @ParameterizedTest
     @ValueSource(
             strings = {

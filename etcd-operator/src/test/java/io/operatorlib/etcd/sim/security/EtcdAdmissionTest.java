@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** What a client behind the Service meets while declared authentication is not on yet. */
 @LargeOnly
@@ -111,6 +113,7 @@ class EtcdAdmissionTest {
     }
 
     @Test
+    @Sampled
     void aNewClusterAdmitsNoAnonymousClientAfterACrashAtEachWrite() {
         var runs = CRASHES.run("admission", 1, sim -> {
             var cluster = withSecrets(new TestCluster(sim, role));
@@ -125,6 +128,7 @@ class EtcdAdmissionTest {
     }
 
     @Test
+    @Slow
     void aRestoredClusterAdmitsNoAnonymousClientAfterACrashAtEachWrite() {
         var runs = CRASHES.run("admission after a restore", 1, sim -> {
             var cluster = backedUp(sim);

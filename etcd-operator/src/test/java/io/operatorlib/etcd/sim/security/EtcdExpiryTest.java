@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /**
  * Three years of a cluster whose certificates the operator issues, with their real validity, while the operator crashes and members
@@ -71,6 +72,7 @@ class EtcdExpiryTest {
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
     @Test
+    @Slow
     void noConnectionFailsBecauseACertificateOrAnAuthorityHasEnded() {
         for (int seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try (var sim = Sim.seeded(seed)) {

@@ -13,8 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Clusters with TLS on the model of etcd, in which members connect only where both speak the same. */
 @LargeOnly
@@ -43,6 +45,7 @@ class EtcdTlsTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void aClusterWithTlsFormsHealsAndResizes(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
             cluster.isChanged("--peer-cert-file");
@@ -59,6 +62,7 @@ class EtcdTlsTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Slow
     void aRunningClusterChangesToTlsAndBack(boolean persistent) {
         play(persistent, "null", cluster -> {
             var before = cluster.state().listed();
@@ -74,6 +78,7 @@ class EtcdTlsTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void oneEditGivesNewPodsToTheMembersWhosePeerPortIsOpenAndToNoOthers(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
             String path = "/api/v1/namespaces/default/pods";

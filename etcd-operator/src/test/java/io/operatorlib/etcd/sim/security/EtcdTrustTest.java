@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Certificates and CAs change, while no member accepts plain text and all {@link Handshakes} succeed. */
 @LargeOnly
@@ -110,6 +111,7 @@ class EtcdTrustTest {
     }
 
     @Test
+    @Slow
     void switchesToOtherSecretsAndToIssuedCertificatesSurviveLostRepliesAndLeaveNothingBehind() {
         start(true, OURS);
         handshakes.checkFromNowOn();
@@ -133,6 +135,7 @@ class EtcdTrustTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Slow
     void aCaIsReplacedInOneWriteWhichCanBeReverted(boolean persistent) {
         start(persistent, VALIDATED);
         handshakes.checkFromNowOn();

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.ShortCase;
 
 /** Declared users on the model of etcd, which refuses an operator without a valid user. */
@@ -79,6 +80,7 @@ class EtcdUsersTest {
     }
 
     @Test
+    @Sampled
     void usersAreAddedChangedAndRemovedAfterACrashAtEachWrite() {
         crashAtEachWrite("users", cluster -> {
             cluster.editSpec("authentication", SHOP);
@@ -94,6 +96,7 @@ class EtcdUsersTest {
     }
 
     @Test
+    @Sampled
     void authenticationThatWasTurnedOnByHandIsTakenOverAfterACrashAtEachWrite() {
         crashAtEachWrite("users by hand", cluster -> {
             List.of(

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** A quota on Secrets that has no room for the spare CA or the copies of certificates stops nothing else. */
 @LargeOnly
@@ -60,6 +61,7 @@ class SecretQuotaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"db-ca-spare", "db-tls-copies"})
+    @Slow
     void aClusterOfAnEarlierReleaseIsChangedAndGetsTheSecretLater(String secret) {
         cluster.editSpec("tls", "{\"clients\": \"Required\"}");
         if (secret.endsWith("copies")) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Prerequisites;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** An unmodified kubectl says the same of our servers as it says of Kubernetes. */
 @Timeout(400)
@@ -64,6 +65,7 @@ class KubectlIT {
 
     /** With {@code -Dcontract.record=DIR} it is recorded anew. */
     @Test
+    @Slow
     void stillSaysItOfKubernetes() throws Exception {
         Path assets = Programs.kubernetes();
         Path program = kubectl();

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.ChildProcess;
 import testsupport.Command;
+import testsupport.Slow;
 
 /** However the local cluster's program ends, no process is left. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class LocalClusterEndIT {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 

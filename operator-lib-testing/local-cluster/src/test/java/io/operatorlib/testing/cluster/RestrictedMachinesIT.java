@@ -21,8 +21,10 @@ import testsupport.Command;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** The local cluster and the scripts that start it, without root or without isolation. */
+@Slow
 class RestrictedMachinesIT {
     /** Each command takes seconds on an idle machine. */
     private static final Duration DEADLINE = Duration.ofMinutes(3);

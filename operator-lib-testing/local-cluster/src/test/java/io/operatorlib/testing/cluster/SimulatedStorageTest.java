@@ -21,7 +21,7 @@ import io.operatorlib.testing.chaos.ChaosTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** An operator with a PersistentVolumeClaim under fault injection. */
 class SimulatedStorageTest {
@@ -76,7 +76,7 @@ class SimulatedStorageTest {
                 .hasMessageContaining("PersistentVolumeClaim default/db-data. Call SimulatedStorage.addTo");
     }
 
-    @LargeOnly
+    @Slow
     @ChaosTest(seeds = 2, minutes = 5)
     void claimsAreBoundAndReleased(Chaos chaos) {
         var scenario = scenario().setup((sim, cluster, choice) -> SimulatedStorage.addTo(cluster));

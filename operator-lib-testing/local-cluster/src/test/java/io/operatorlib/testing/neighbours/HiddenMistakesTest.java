@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Mistakes that leave the expectations true and the compared fields right.  */
 @LargeOnly
@@ -360,6 +361,7 @@ class HiddenMistakesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BY_THE_TEMPLATE", "NEVER"})
+    @Slow
     void podsMayReloadTheirSettingsOrMissARevertedEdit(Restart restart) {
         var scenario = restarts(restart).patch("revert", Apps.WEB, "{\"spec\": {\"image\": \"web:1\"}}");
         chaos.every(3).crashPoints(scenario).orThrow();

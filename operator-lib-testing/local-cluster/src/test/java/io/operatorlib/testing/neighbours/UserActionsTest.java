@@ -36,6 +36,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Operators with one mistake that only a user's action reveals, each beside its corrected twin. */
 class UserActionsTest {
@@ -281,7 +282,7 @@ class UserActionsTest {
                         "fails with no user action", "Reconciled=False", "last refused write: PATCH", "no spaces");
     }
 
-    @LargeOnly
+    @Slow
     @Test
     void aSoundOperatorPassesAllActions() {
         assertThat(Chaos.of(1)

@@ -26,6 +26,7 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Command;
+import testsupport.Slow;
 
 class ClassArchiveIT {
     private final Path app;
@@ -103,6 +104,7 @@ class ClassArchiveIT {
     }
 
     @Test
+    @Slow
     void actionsArePerformedOnRequest() throws Exception {
         copyJars();
         ClassArchive.main(
@@ -154,6 +156,7 @@ class ClassArchiveIT {
     }
 
     @Test
+    @Slow
     void sigtermWhileTheArchiveIsWrittenLeavesNeitherAJvmNorATemporaryFile(@TempDir Path temporary) throws IOException {
         copyJars();
         try (var archive = Command.java(ClassArchive.class, "-Djava.io.tmpdir=" + temporary)

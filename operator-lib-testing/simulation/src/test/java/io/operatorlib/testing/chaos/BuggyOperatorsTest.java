@@ -14,8 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 @LargeOnly
 class BuggyOperatorsTest {
@@ -35,6 +37,7 @@ class BuggyOperatorsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
+    @Sampled
     void everyBugIsFoundAndReducedToAFewStepsAndTheRepairedTwinPasses(BuggyOperator operator, @TempDir Path folder)
             throws Exception {
         long began = System.nanoTime();
@@ -74,6 +77,7 @@ class BuggyOperatorsTest {
     }
 
     @Test
+    @Slow
     void theOperatorWithoutBugsPasses() {
         var scenario = BuggyOperator.SOUND.scenario();
         var report = Chaos.of(SEEDS_FOR_ALL_FAULTS).play(scenario);
@@ -87,6 +91,7 @@ class BuggyOperatorsTest {
     }
 
     @Test
+    @Slow
     void twoReplicasWithoutBugsPassUnderAllFaultsOfTheirLease() {
         var report = Chaos.of(SEEDS_FOR_ALL_FAULTS / 2).play(BuggyOperator.SOUND.elected());
         System.out.println(report.line());

@@ -12,7 +12,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /**
  * How many runs of each check find each example bug. A change that makes the checks weaker fails here, although one run
@@ -45,6 +47,7 @@ class DetectionFloorsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
+    @Slow
     void enoughRunsFindTheBug(BuggyOperator bug) {
         var floors = Objects.requireNonNull(FLOORS.get(bug.name()), "every example bug needs its floors");
         var chaos = Chaos.of(1);
@@ -80,6 +83,7 @@ class DetectionFloorsTest {
 
     @ParameterizedTest
     @MethodSource("editBugs")
+    @Sampled
     void enoughSchedulesOfEditsFindTheBug(EditBugsTest.Bug bug) {
         var scenario = bug.scenario(false);
         boolean fresh = EditBugsTest.afterAnyEdit().stream()

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /** Operators with bugs that need no fault, only edits; and their repaired twins. */
 @LargeOnly
@@ -116,6 +118,7 @@ class EditBugsTest {
 
     @ParameterizedTest
     @MethodSource("afterAnyEdit")
+    @Slow
     void aFreshStartShowsWhatRunsWithoutFaultsGetWrongToo(Bug bug, @TempDir Path folder) {
         var chaos = Chaos.of(SEEDS).faults(0).into(folder);
         assertThat(chaos.play(bug.scenario(false)).seeds()).isEqualTo(SEEDS);
@@ -128,6 +131,7 @@ class EditBugsTest {
 
     @ParameterizedTest
     @MethodSource("afterAnOvertakingEdit")
+    @Slow
     void anOvertakingEditShowsWhatEditsFarApartDoNot(Bug bug, @TempDir Path folder) {
         assertThat(Chaos.of(1).freshStarts(bug.scenario(false)).seeds()).isEqualTo(4);
         var chaos = Chaos.of(MOST_SEEDS).faults(0).into(folder);
@@ -140,6 +144,7 @@ class EditBugsTest {
 
     @ParameterizedTest
     @MethodSource({"afterAnyEdit", "afterAnOvertakingEdit"})
+    @Sampled
     void theRepairedTwinPasses(Bug bug) {
         var twin = bug.scenario(true);
         var chaos = Chaos.of(Integer.getInteger(Chaos.SEEDS, SEEDS));
@@ -149,6 +154,7 @@ class EditBugsTest {
     }
 
     @Test
+    @Slow
     void twoReplicasAndADeletionPassAFreshStart() {
         assertThat(Chaos.of(1).freshStarts(BuggyOperator.SOUND.elected()).seeds())
                 .isEqualTo(4);

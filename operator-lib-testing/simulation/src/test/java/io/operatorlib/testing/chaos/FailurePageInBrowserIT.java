@@ -16,9 +16,11 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Opens the timeline of a failure in Chromium and uses it like a person. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class FailurePageInBrowserIT {
     private static final Pattern RESULT = Pattern.compile("(?s)<pre id=\"result\">(.*?)</pre>");
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** The engine tolerates missed watch events, and each of its safeguards is necessary for that. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -149,6 +150,7 @@ class MissedEventsTest {
 
     @ParameterizedTest
     @MethodSource("tolerated")
+    @Slow
     void theFinalStateIsTheSameWhicheverEventIsMissed(ChaosScenario<SimCluster> scenario) {
         var report = played(scenario).orThrow();
         assertThat(report.runs())

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 class OperatorContractTest {
     private static final String DOOR = "/api/v1/namespaces/default/configmaps/kitchen-door";
@@ -93,7 +93,7 @@ class OperatorContractTest {
         }
     }
 
-    @LargeOnly
+    @Slow
     @Test
     void anOperatorWithoutBugsFulfilsAllGuidelines() {
         var given = serving(cluster -> cluster.get(DOOR).isPresent());

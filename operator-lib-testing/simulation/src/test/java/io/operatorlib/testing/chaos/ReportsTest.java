@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** What failures say, what their replay options do, and what is logged. */
 @Isolated("sets system properties")
@@ -101,7 +102,7 @@ class ReportsTest {
                 .doesNotContain("network client");
     }
 
-    @LargeOnly
+    @Slow
     @Test
     void manyStepsDoNotPushTheReplayCommandDown(@TempDir Path folder) throws IOException {
         useSchedule(

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Correct operators that the checks report until their scenario declares what is intended. */
 @LargeOnly
@@ -133,6 +134,7 @@ class SoundOperatorsTest {
 
     @ParameterizedTest
     @MethodSource("examples")
+    @Slow
     void theFailureSaysWhatToDeclareAndThenAllChecksPass(Example example, @TempDir Path folder) {
         var chaos = Chaos.of(Integer.getInteger(Chaos.SEEDS, SEEDS)).into(folder);
         assertThat(failureOf(() -> chaos.overtakingEdits(example.scenario()))).contains(example.report(), "advice: ");

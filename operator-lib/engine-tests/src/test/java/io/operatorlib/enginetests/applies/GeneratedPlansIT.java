@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Generated plans against direct server-side applies, on a real API server and on the one for tests. */
+@Slow
 class GeneratedPlansIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final Duration LOOK = Duration.ofMillis(20);

@@ -30,8 +30,10 @@ import testsupport.Command;
 import testsupport.FreePorts;
 import testsupport.Programs;
 import testsupport.Servers;
+import testsupport.Slow;
 
 /** The retirement of a version on a real kube-apiserver, with kubectl, Helm and the garbage collector. */
+@Slow
 class RetiredVersionIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -10,10 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 
 /** An operator's webhook, asked over HTTPS by the API server in this JVM. */
 @Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class WebhookOnDoubleIT {
     @Test
     void convertsHealsAndRotates() throws Exception {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** The checks of the other classes of this package, on one real kube-apiserver. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -53,11 +54,13 @@ class CrdsOnRealServerIT {
     }
 
     @Test
+    @Slow
     void noChangeThatIsCalledSafeBreaksAnObject() {
         CrdChangesTest.judge("kube-apiserver", server.api(), scheduler);
     }
 
     @Test
+    @Slow
     void everyRandomSchemaIsAcceptedAndValidatesItsValues(@TempDir Path folder) throws Exception {
         SchemaShapesTest.judge("kube-apiserver", server.api(), scheduler, folder);
     }
@@ -78,6 +81,7 @@ class CrdsOnRealServerIT {
     }
 
     @Test
+    @Slow
     void aMigrationThatIsKilledTenTimesWritesEveryObjectInTheNewVersion() throws Exception {
         StorageMigrationTest.migrate("kube-apiserver", server.api(), scheduler);
     }
@@ -88,6 +92,7 @@ class CrdsOnRealServerIT {
     }
 
     @Test
+    @Slow
     void theNewerDefinitionStaysWhenTwoReleasesRace() throws Exception {
         for (int race = 0; race < RACES; race++) {
             Crd old = TwoReleasesTest.old("Thing" + race);

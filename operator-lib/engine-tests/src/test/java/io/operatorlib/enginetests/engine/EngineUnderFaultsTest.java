@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 
 /**
@@ -37,6 +38,7 @@ import testsupport.Samples;
  * lost, nothing that is gone is acted for, nothing is decided on a state older than what was written.
  */
 @LargeOnly
+@Sampled
 class EngineUnderFaultsTest {
     private static final Duration AT_LEAST = Duration.ofMinutes(10);
     private static final Duration LONG = Duration.ofMinutes(10);

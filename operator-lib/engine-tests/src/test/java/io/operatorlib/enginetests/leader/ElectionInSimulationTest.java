@@ -7,10 +7,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
 
 @Execution(ExecutionMode.CONCURRENT)
 @LargeOnly
+@Sampled
 class ElectionInSimulationTest {
     private static final int SEEDS = Samples.size("operatorlib.elector.seeds", 4, 16);
     private static final long FIRST = Long.getLong("operatorlib.elector.seed", 0);

@@ -14,11 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Two processes of one operator, and the API server's log of their writes. */
 @Execution(ExecutionMode.CONCURRENT)
 class TwoProcessesIT {
     @Test
+    @Slow
     void onOurOwnServerNoWriteOfAFormerLeaderLandsAfterTheNextHasBegun() throws Exception {
         try (var site = new DoubleSite()) {
             play(site);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import testsupport.Command;
+import testsupport.Slow;
 
 /** One program, with the meanings of each release. It needs a process of its own for its environment. */
 class FormerBehaviorIT {
@@ -65,11 +66,13 @@ class FormerBehaviorIT {
     }
 
     @Test
+    @Slow
     void theEarlierReleaseSelectsOnlyItsOwnMeanings() {
         assertThat(run("765abb2c")).contains(UNTIL_765ABB2C).contains(AFTER_F42BC985);
     }
 
     @Test
+    @Slow
     void theLaterReleaseSelectsOnlyItsOwnMeanings() {
         assertThat(run("f42bc985"))
                 .contains(AFTER_765ABB2C)

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Rollouts whose counters mislead, beside the simulated controllers of workloads. */
 @LargeOnly
@@ -185,6 +186,7 @@ class RolloutPodsTest {
     }
 
     @Test
+    @Slow
     void podsEndWithAResourceThatIsDeletedDuringAReplacement() throws IOException {
         start(true, RolloutPodsTest::database);
         patch(SET, "{'metadata':{'finalizers':['example.com/hold']}}");

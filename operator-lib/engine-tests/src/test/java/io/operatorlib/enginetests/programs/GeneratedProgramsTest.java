@@ -16,14 +16,16 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /** Generated programs in the simulation. */
 class GeneratedProgramsTest {
     private static final String REPLAY = "\nreplay: mvn -q -Dfast -pl :operator-lib-engine-tests -am test"
             + " -Dtest=GeneratedProgramsTest -Dsurefire.failIfNoSpecifiedTests=false -Doperatorlib.programs.replay=";
 
-    @LargeOnly
+    @Slow
     @Test
     void noProgramLosesDataRepeatsWorkOrReportsSuccessFalsely() {
         simulateAll(Samples.size("operatorlib.programs", 5, 20), Program::seeded);
@@ -31,6 +33,7 @@ class GeneratedProgramsTest {
 
     @LargeOnly
     @Test
+    @Sampled
     void withTheDefaultsProgramsAlsoSurviveExportsAndEarlyDeletionsAndNeverWaitNeedlessly() {
         simulateAll(Samples.size("operatorlib.programs", 5, 12), Program::seededWithDefaults);
     }
@@ -53,7 +56,7 @@ class GeneratedProgramsTest {
                 .isEmpty();
     }
 
-    @LargeOnly
+    @Slow
     @Test
     void programsEndInTheSameStateWithAndWithoutEachShortcut() {
         for (long seed : Program.seeds(Samples.size("operatorlib.programs", 1, 5))) {

@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.FreePorts;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Generated sequences of releases on a real kube-apiserver. Each has its own namespace and API group. */
+@Slow
 class GeneratedReleasesIT {
     /** A sequence mostly waits, and two cores serve this many. */
     private static final int AT_ONCE = 15;

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Crashes and a lost leadership between the requests of one group. */
 class GroupFaultsTest {
@@ -74,7 +74,7 @@ class GroupFaultsTest {
                 .quietFor(Duration.ofSeconds(30));
     }
 
-    @LargeOnly
+    @Slow
     @Test
     void aCrashAtAnyRequestOfAGroupIsRepairedBeforeTheWorkloadAndThePruning() {
         var scenario = scenario(OWNER.reconcile(seen -> planChildren(seen).prune()))

@@ -26,8 +26,10 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import testsupport.Slow;
 
 /** Controllers that lose keys, start on empty caches, end for good, or do not end at all. */
+@Slow
 class ControllerTrapsIT {
     private static final Duration A_WHILE = Duration.ofMillis(300);
     private static final Kind<V1ConfigMap, Void> MAPS = Kind.builtIn(V1ConfigMap.class);

@@ -12,8 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import testsupport.Slow;
 
 /** Caches that keep deleted objects, lose events, or can be changed by their readers. */
+@Slow
 class InformerTrapsIT {
     private final Informers informers = new Informers();
     private final TrapServer server = informers.server;

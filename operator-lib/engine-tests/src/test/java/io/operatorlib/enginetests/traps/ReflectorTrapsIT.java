@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import testsupport.Slow;
 
 /** Lists and watches that are asked for too often, too seldom, or from a version that is of no use. */
+@Slow
 class ReflectorTrapsIT {
     private static final Duration WATCHED = Duration.ofSeconds(2);
 

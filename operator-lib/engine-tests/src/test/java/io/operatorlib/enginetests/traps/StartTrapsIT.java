@@ -29,8 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Command;
+import testsupport.Slow;
 
 /** What it costs to begin, each in a JVM of its own: memory for a long list, and classes that nobody needs. */
+@Slow
 class StartTrapsIT {
     private static final int PODS = 5_000;
     private static final int SIZE_OF_A_POD = 6_700;

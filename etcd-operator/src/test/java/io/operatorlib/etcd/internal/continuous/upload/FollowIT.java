@@ -36,6 +36,7 @@ import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
 import testsupport.Servers;
+import testsupport.Slow;
 
 /** {@code snapshot follow} on real etcd. What it stores goes through {@code snapshot replay} and etcdutl into another etcd. */
 final class FollowIT {
@@ -303,6 +304,7 @@ final class FollowIT {
     }
 
     @Test
+    @Slow
     void aLargeDeletionCostsEtcdLittle() throws IOException {
         // etcd gives a request five seconds and two election timeouts, too little for this deletion on a busy machine
         try (var etcd = startEtcd("--max-txn-ops=10000", "--election-timeout=5000")) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Which segments an uploader deletes. Each test begins with snapshots at the revisions 1 and 23, and changes up to 41. */
 final class RetentionTest {
@@ -76,7 +76,7 @@ final class RetentionTest {
         assertThat(rig.segments()).containsAll(before);
     }
 
-    @LargeOnly
+    @Slow
     @Test
     void aWeekOfSegmentsCausesASnapshotAndExpiresThoseBeforeItButNoSnapshot() {
         var last = before.get(before.size() - 1);

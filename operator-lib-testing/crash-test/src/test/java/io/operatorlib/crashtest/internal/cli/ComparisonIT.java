@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Slow;
 
 /** Operators that write times and random values. */
 class ComparisonIT {
     @Test
+    @Slow
     void theRevisionOfATimestampNeedsNoConfirmingRun(@TempDir Path folder) throws IOException {
         ExampleRun run = ExampleRun.of(folder, "tiny/stamp.yaml").ends(0, "No wrong state");
         assertThat(run.output()).doesNotContain("Confirming", "Revision");
@@ -22,6 +24,7 @@ class ComparisonIT {
     }
 
     @Test
+    @Slow
     void aLostDeletionOfPodsIsFound(@TempDir Path folder) throws IOException {
         ExampleRun.of(
                         folder,
@@ -32,11 +35,13 @@ class ComparisonIT {
     }
 
     @Test
+    @Slow
     void aSecondRestartAfterACrashPasses(@TempDir Path folder) throws IOException {
         ExampleRun.of(folder, "tiny/delete-pods-safely.yaml").ends(0, "(3 passed)");
     }
 
     @Test
+    @Slow
     void aRestartThatIsLostInTheSecondStepIsFound(@TempDir Path folder) throws IOException {
         ExampleRun.of(folder, "tiny/restart.yaml", "--only=killed-after patch configmaps settings in step 2")
                 .ends(1, "spec.template.metadata.annotations.restartedAt did not change in this step, but should");

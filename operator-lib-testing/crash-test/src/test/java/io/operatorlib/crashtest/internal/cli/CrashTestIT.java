@@ -27,6 +27,7 @@ import testsupport.Checkout;
 import testsupport.Command;
 import testsupport.Prerequisites;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** The command as a user runs it, on {@link TinyOperator}. */
 class CrashTestIT {
@@ -104,6 +105,7 @@ class CrashTestIT {
     }
 
     @Test
+    @Slow
     void exitingOnAnOldViewIsNoCrashLoop() {
         var arguments = new ArrayList<>(
                 List.of("--apply", source, "--quiet=400ms", "--patience=500ms", "--faults=stale-restart", "--"));
@@ -139,6 +141,7 @@ class CrashTestIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // reading a pipe ignores interrupts
+    @Slow
     void aSignalEndsTheOperatorWithItsChildren(boolean sigkill) throws Exception {
         boolean sessions = Files.exists(Path.of("/usr/bin/setsid"));
         Prerequisites.require(sessions || !sigkill, "setsid");
@@ -171,6 +174,7 @@ class CrashTestIT {
     }
 
     @Test
+    @Slow
     void underNiceTheSessionOfTheOperatorHasLowPriorityToo() throws Exception {
         Prerequisites.require(Files.exists(Path.of("/proc/self/autogroup")), "a kernel with autogroups");
         Programs.onPath("setsid");
@@ -187,6 +191,7 @@ class CrashTestIT {
 
     /** The search interrupts control runs that it no longer needs. */
     @Test
+    @Slow
     void aRealServerThatIsInterruptedWhileItStartsLeavesNoProcess() throws IOException {
         for (String program : List.of("etcd", "kube-apiserver")) {
             Files.setPosixFilePermissions(

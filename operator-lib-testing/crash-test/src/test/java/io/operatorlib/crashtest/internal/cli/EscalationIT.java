@@ -8,8 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Prerequisites;
+import testsupport.Slow;
 
 /** The command on an operator that binds the role {@code edit} without holding it. */
+@Slow
 class EscalationIT {
     @Test
     void theMissingBindIsNamed(@TempDir Path folder) throws IOException {

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Slow;
 
 /** Operators that do not work, or work slowly, must not pass. */
 class FalseGreenIT {
@@ -18,12 +19,14 @@ class FalseGreenIT {
 
     /** On a starved machine the loop is too slow to be told from periodic work, and the exit code is 2. */
     @Test
+    @Slow
     void aHotLoopDoesNotPass() throws IOException {
         ExampleRun run = ExampleRun.of(folder, "tiny/loop.yaml");
         run.ends(run.output().contains("too busy to tell") ? 2 : 1, "\"patch gadgets/status a\"", "hot loop");
     }
 
     @Test
+    @Slow
     void aStrictTestFailsOnAStateThatIsWrongOnlyOnce() throws IOException {
         ExampleRun run = ExampleRun.of(folder, "tiny/race.yaml", "--strict", "--ignore=Gadget:status.retries")
                 .ends(1, "1. Gadget default/a: status.phase", "in one run only", "ignored: Gadget:status.retries.");
@@ -44,6 +47,7 @@ class FalseGreenIT {
     }
 
     @Test
+    @Slow
     void anOperatorThatOnlyAddsAFinalizerIsQuestionedOnlyWithUserActions() throws IOException {
         Path scenario = Files.writeString(
                 ExampleRun.copy(folder, "tiny/guard.yaml"),
@@ -57,6 +61,7 @@ class FalseGreenIT {
     }
 
     @Test
+    @Slow
     void oneSlowReferenceRunHidesNoBug() throws IOException {
         ExampleRun.of(folder, "tiny/slow.yaml", "--only=server-error create configmaps child in step 1")
                 .ends(1, "1. ConfigMap default/child is missing", "omitted:  create configmaps child");

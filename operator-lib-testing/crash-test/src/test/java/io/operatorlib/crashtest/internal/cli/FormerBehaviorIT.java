@@ -10,8 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 import testsupport.Checkout;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** A scenario without a wait, whose operator correctly reports a suspended resource as not ready. */
+@Slow
 class FormerBehaviorIT {
     private static final String SUSPENDED = """
             def suspended(gadget):

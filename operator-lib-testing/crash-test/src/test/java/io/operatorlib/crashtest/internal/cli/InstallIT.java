@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Prerequisites;
+import testsupport.Slow;
 
 /** The command on operators that expect a pod. The waits of the examples check what the operators do. */
 class InstallIT {
@@ -32,17 +33,20 @@ class InstallIT {
     }
 
     @Test
+    @Slow
     void webhooksOfTheSetupLeadToTheOperator() throws IOException {
         ExampleRun.of(folder, "shipped/setup-only.yaml", "--faults=none").ends(0, "permissions were not checked");
     }
 
     @Test
+    @Slow
     void aWebhookThatTheOperatorDoesNotServeIsExplained() throws IOException {
         ExampleRun.of(folder, "tiny/webhook.yaml")
                 .ends(2, "webhook gadgets.example.com", "port 9443", "--webhook-port");
     }
 
     @Test
+    @Slow
     void anOperatorWithoutAManifestGetsTheInClusterConfiguration() throws IOException {
         Prerequisites.require(Namespaces.find().isPresent(), "mount and network namespaces");
         ExampleRun.of(folder, "tiny/in-cluster.yaml", "--faults=none").ends(0, "gadgets/status");

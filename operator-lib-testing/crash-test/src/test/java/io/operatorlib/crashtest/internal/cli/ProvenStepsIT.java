@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Slow;
 
 /** A step counts as tested only if the runs without faults prove it. */
 class ProvenStepsIT {
@@ -47,6 +48,7 @@ class ProvenStepsIT {
     }
 
     @Test
+    @Slow
     void aDeletionThatNeverEndsIsAnError() throws IOException {
         run("stuck", WHOLE_LIFE, "--prove-steps", "--timeout=10s")
                 .ends(2, "step 2 (delete gadget-1.yaml) did not end", "example.com/guard", "no credentials");

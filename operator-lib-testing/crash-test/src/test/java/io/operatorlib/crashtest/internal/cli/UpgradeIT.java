@@ -11,6 +11,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Prerequisites;
+import testsupport.Slow;
 
 /** Upgrades of the example operators. */
 class UpgradeIT {
@@ -80,6 +81,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aReleaseThatExitsOnANewClusterDoesNotPass() throws IOException {
         edit("tiny.py", "new.py", "\"login\"", "gadget['status'] and 'admin'");
         edit("tiny.py, shop, v2", "new.py, shop, v2");
@@ -88,6 +90,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void anAddedSecretPassesAlthoughASecretOfTheEarlierSetupIsLeft() throws IOException {
         edit(
                 "tiny.py",
@@ -106,6 +109,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aCrdThatDropsTheStoredVersionIsRefused() throws IOException {
         edit("crd.yaml", "new-crd.yaml", "name: v1", "name: v2");
         edit("[crd.yaml]", "[new-crd.yaml]");
@@ -115,6 +119,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aResourceIsNotDeletedWhenItsOldVersionIsNoLongerServed() throws IOException {
         edit(
                 "crd.yaml",
@@ -131,6 +136,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aChangeThatIsTakenBackAndTheOperatorsOwnCrdAreSeenAndCanBeExpected() throws IOException {
         edit("shop, v2", "flap");
         edit("then:", "expect: [restarted Deployment default/shop, 'refused *: spec.scope']\n  then:");
@@ -142,6 +148,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aChangeOfAnImmutableFieldFailsAlthoughOtherUpdatesSucceed() throws IOException {
         edit("v2]", "v2, selector]");
 
@@ -158,6 +165,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aReleaseThatOnlyRepeatsItsFirstWriteIsNotTested() throws IOException {
         edit("tiny.py", "new.py", "gadget[\"spec\"][\"size\"]", "3");
         edit("tiny.py, shop, v2", "new.py, shop, v2");
@@ -167,6 +175,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aReleaseThatExitsFails() throws IOException {
         edit("tiny.py, shop, v2", "-c, pass");
 
@@ -174,6 +183,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void anEarlierReleaseThatExitsIsNoBasis() throws IOException {
         edit("tiny.py, shop, v1", "-c, pass");
 
@@ -181,6 +191,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void theOperatorsOwnPodRolesAndCertificateMayChange() throws IOException {
         Prerequisites.require(Namespaces.find().isPresent(), "mount and network namespaces");
         ExampleRun.copy(folder, "shipped/crash-test.yaml");

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.Slow;
 
 /** User actions find mistakes that every fault-free run has too. */
 class UserActionsIT {
@@ -37,7 +37,7 @@ class UserActionsIT {
     }
 
     @Test
-    @Tag("large-only")
+    @Slow
     void anOperatorThatDoesNotWatchItsChildrenFailsOnlyWhenOneIsDeleted() throws IOException {
         run("none")
                 .ends(
@@ -49,7 +49,7 @@ class UserActionsIT {
     }
 
     @ParameterizedTest
-    @Tag("large-only")
+    @Slow
     @CsvSource({
         "orphan, recreated, a-1 is left behind",
         "random, restarted, a-1: data.id",

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Checkout;
 import testsupport.Command;
+import testsupport.Slow;
 
+@Slow
 class CommandLinesIT {
     @ParameterizedTest
     @ValueSource(classes = {ApiProxyMain.class, ClassArchive.class, LocalClusterMain.class})

@@ -83,6 +83,7 @@ jobs:
       - id: fetch
         if: steps.programs.outputs.cache-hit != 'true' && github.ref == 'refs/heads/main'
         run: tools/test-programs --all
+        continue-on-error: true # the command fails by itself if it needs the missing program
       - if: steps.fetch.outcome == 'success'
         uses: actions/cache/save@v5
         with:

@@ -99,7 +99,7 @@ class GateScriptsIT {
         run(0, ".ci/run etcd simulations");
 
         assertThat(checkout.calls()).contains("-pl etcd-operator -am");
-        assertThat(checkout.read("target/ci/left-out.txt"))
+        assertThat(checkout.read("target/ci/slow/left-out.txt"))
                 .contains("QueueTest", "LayersTest")
                 .doesNotContain("Member");
     }
@@ -189,15 +189,15 @@ class GateScriptsIT {
 
         assertThat(checkout.calls())
                 .contains("test-programs --all", "-Plarge", "-Pintegration -Dgroups=slow", "-Pe2e -Dgroups=slow");
-        assertThat(checkout.read("target/ci/excludes.txt")).doesNotContain("Member");
+        assertThat(checkout.read("target/ci/slow/excludes.txt")).doesNotContain("Member");
     }
 
     @Test
     void allRunsBothLevelsAndFailsWithEither() throws IOException {
         pretendRootOnLinux();
 
-        run(0, ".ci/run all");
-        run(1, "FAILING=-Psimulations .ci/run all");
+        run(0, ".ci/run all --keep-going");
+        assertThat(run(1, "FAILING=-Psimulations .ci/run all")).contains("the slow tests have not run");
         run(1, "FAILING=-Plarge .ci/run all");
     }
 

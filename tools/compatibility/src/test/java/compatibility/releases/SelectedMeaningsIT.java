@@ -20,25 +20,34 @@ class SelectedMeaningsIT {
     Path folder;
 
     @Test
-    void theVariableChangesEachProgramOfTheLastRelease() throws IOException {
-        assertThat(findChangedPrograms(Releases.last(), "0.2.0")).containsExactly(PROGRAMS.split("; "));
+    void onlyWithTheVariableAStepThatWaitsBesideTheCleanupKeepsTheResource() throws IOException {
+        var options = Map.of(Comparison.OPTIONS + "replay", "unregister waiting:job");
+        var comparison = new Comparison(Releases.last(), options, "0.2.0", folder, folder);
+
+        assertThat(comparison.findDifferences().get(0))
+                .map(Difference::text)
+                .contains("deleted apps/default/a: was absent, is present");
     }
 
     @Test
     @Slow
     void byDefaultEachProgramDiffers() throws IOException {
-        assertThat(findChangedPrograms(Releases.named("0.2.0"), "")).containsExactly(PROGRAMS.split("; "));
+        assertThat(findChangedPrograms("")).containsExactly(PROGRAMS.split("; "));
     }
 
     @Test
     @Slow
     void withTheVariableNoProgramDiffers() throws IOException {
-        assertThat(findChangedPrograms(Releases.named("0.2.0"), "0.2.0")).isEmpty();
+        assertThat(findChangedPrograms("0.2.0")).isEmpty();
     }
 
-    private List<String> findChangedPrograms(Releases.Release release, String compatibility) throws IOException {
-        var comparison =
-                new Comparison(release, Map.of(Comparison.OPTIONS + "replay", PROGRAMS), compatibility, folder, folder);
+    private List<String> findChangedPrograms(String compatibility) throws IOException {
+        var comparison = new Comparison(
+                Releases.named("0.2.0"),
+                Map.of(Comparison.OPTIONS + "replay", PROGRAMS),
+                compatibility,
+                folder,
+                folder);
         return comparison.findDifferences().stream()
                 .flatMap(List::stream)
                 .filter(difference ->

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
+import testsupport.Sampled;
 import testsupport.ShortCase;
 import testsupport.Slow;
 
@@ -92,6 +93,7 @@ class EtcdTrustTest {
 
     @ParameterizedTest
     @MethodSource("onVolumes")
+    @Sampled
     void aSwitchToSuppliedCertificatesIsRevertedInEachRoundAndThenCompleted(boolean persistent) {
         start(persistent, ISSUED);
         handshakes.checkFromNowOn();

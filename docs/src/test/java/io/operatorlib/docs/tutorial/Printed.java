@@ -12,9 +12,14 @@ import java.util.regex.Pattern;
 record Printed(List<String> lines) {
     private static final String ANY = "…";
 
+    /** Now and then, {@code kubectl wait} logs that it has ended its own watch. */
+    private static final Pattern CANCELLED_WATCH =
+            Pattern.compile("(?m)^[IW]\\d{4} .* reflector\\.go:\\d+] .*context canceled.*\\R?");
+
     static Printed of(String raw) {
         var lines = new ArrayList<String>();
-        raw.replaceAll("\u001b\\[[0-9;]*m", "").lines().map(Printed::plain).forEach(lines::add);
+        String text = CANCELLED_WATCH.matcher(raw).replaceAll("");
+        text.replaceAll("\u001b\\[[0-9;]*m", "").lines().map(Printed::plain).forEach(lines::add);
         while (!lines.isEmpty() && lines.get(lines.size() - 1).isEmpty()) {
             lines.remove(lines.size() - 1);
         }

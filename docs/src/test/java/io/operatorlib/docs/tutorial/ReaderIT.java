@@ -41,6 +41,23 @@ class ReaderIT {
     }
 
     @Test
+    void kubectlMayLogTheEndOfItsOwnWatchButNoOtherError() throws Exception {
+        String page = """
+                '''sh
+                echo 'I0101 11:49:03.969827   16227 reflector.go:664] "Warning: watch ended with error" err="CAUSE"'
+                echo condition met
+                '''
+
+                '''text
+                condition met
+                '''
+                """;
+
+        read(page.replace("CAUSE", "context canceled"));
+        assertThatThrownBy(() -> read(page.replace("CAUSE", "unexpected EOF"))).hasMessageContaining("unexpected EOF");
+    }
+
+    @Test
     void anotherOutputThanThePagesIsNoticed() {
         assertThatThrownBy(() -> read("""
                 '''sh

@@ -386,6 +386,10 @@
     <!-- Adds the classes named *IT: tests with real etcd, PostgreSQL, S3, kube-apiserver and other programs. -->
     <profile>
       <id>integration</id>
+      <properties>
+        <!-- two calls of Maven that run at once need different names -->
+        <test.run>integration</test.run>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -402,6 +406,7 @@
                   <includes>
                     <include>**/*IT.java</include>
                   </includes>
+                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-${test.run}.xml</summaryFile>
                 </configuration>
               </execution>
             </executions>

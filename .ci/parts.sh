@@ -57,10 +57,10 @@ run_verify() { build_and_test verify; }
 run_build() { mvn -B -ntp -Dfast -DskipTests package; }
 
 run_comparison() {
-  local options=("${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison -DexcludedGroups=slow)
+  local options=("${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison -Dtest.run=comparison -DexcludedGroups=slow)
   ! $quick || options+=(-Dcompatibility.programs.every=11) # a prime, so that no join or circumstance is always skipped
   # --recompile judges classes as the build did, and so finds them all up to date
-  tools/test --recompile "$COMPARISON" "${options[@]}"
+  nice tools/test --recompile "$COMPARISON" "${options[@]}"
 }
 
 run_site() { nice tools/site build --compiled; }

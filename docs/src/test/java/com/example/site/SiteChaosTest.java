@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
-@LargeOnly
 // region site-chaos-test
+@Slow
 class SiteChaosTest {
     private static final String FILES = "/api/v1/namespaces/default/configmaps/pages";
     private static final String HOST = "www.example.com";

@@ -40,11 +40,11 @@ class ReleasedBehaviourIT {
     @TempDir
     Path classes;
 
-    /** Each program runs either with or without defaults. */
+    /** The stride is a prime, so that no join, circumstance or set of rules is always skipped. */
     @Test
     @Timeout(value = Comparison.DEADLINE_MINUTES, unit = TimeUnit.MINUTES)
     void programsLeaveWhatTheyLeftWithTheRelease() throws IOException {
-        compare(options.isEmpty() ? Map.of(OPTIONS + "every", "2") : options);
+        compare(options.isEmpty() ? Map.of(OPTIONS + "every", "5") : options);
     }
 
     @Test

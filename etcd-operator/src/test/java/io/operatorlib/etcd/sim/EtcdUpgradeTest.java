@@ -172,6 +172,7 @@ class EtcdUpgradeTest {
     }
 
     @Test
+    @Slow
     void membersThatAUserHasUpgradedFrom34AreReplacedBeforeTheyRun36() {
         play(true, "3.4.23", cluster -> {
             var before = cluster.state().listed();

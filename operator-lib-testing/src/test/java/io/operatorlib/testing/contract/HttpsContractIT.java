@@ -15,9 +15,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Slow;
 
 /** The server in this JVM keeps the contract behind HTTPS, too, through client-java's connection. */
 @Execution(ExecutionMode.CONCURRENT)
+@Slow
 class HttpsContractIT extends KubeApiContract {
     private static @Nullable ApiServerHttps https;
     private static @Nullable KubeApi api;

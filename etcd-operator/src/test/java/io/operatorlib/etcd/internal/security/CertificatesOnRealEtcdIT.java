@@ -35,6 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Loopback;
+import testsupport.Slow;
 
 /** Which certificates real etcd accepts where, with the flags and the Secrets that the operator makes. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -229,6 +230,7 @@ final class CertificatesOnRealEtcdIT {
     }
 
     @Test
+    @Slow
     void theOperatorAcceptsTheChainsWithWhichItReachesEtcd() throws Exception {
         var chains = chains();
         var issued = issued(6, "");

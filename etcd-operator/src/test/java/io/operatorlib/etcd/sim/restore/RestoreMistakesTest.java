@@ -21,12 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import testsupport.LargeOnly;
 import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Restores that are undone, that cannot finish, or that meet a wrong edit of their cluster. */
-@LargeOnly
+@Slow
 class RestoreMistakesTest {
     private static final String STORE = "store: {type: S3, path: 'backups/etcd'}";
     private static final String RESTORES = TestCluster.CLUSTERS.replace("etcdclusters", "etcdrestores");
@@ -102,7 +101,6 @@ class RestoreMistakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"undo: wrong", "volume: {claimName: LEADER}, file: 'data/member/snap/db'"})
-    @Slow
     void anUndoHasTheWritesOfFollowersThatStoppedLate(String undo) {
         start(3, true);
         long old = cluster.state().newest();
@@ -143,7 +141,6 @@ class RestoreMistakesTest {
     }
 
     @Test
-    @Slow
     void aLostNodeDelaysAnUndoAndDoesNotKeepOldVolumesFromExpiring() {
         var members = start(3, true);
         assertThat(put(members.get(0), "kept")).isTrue();
@@ -165,7 +162,6 @@ class RestoreMistakesTest {
     }
 
     @Test
-    @Slow
     void withoutVolumesAnUndoFindsItsSnapshotAndCanBeUndone() {
         assertThat(put(start(1, false).get(0), "kept")).isTrue();
         restore("wrong", STORE);
@@ -269,7 +265,6 @@ class RestoreMistakesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    @Slow
     void aRecoveryTakesTheVolumeThatHasGotFurthest(int lagging) {
         var members = start(3, true);
         declare("needless", "bestVolume: true");

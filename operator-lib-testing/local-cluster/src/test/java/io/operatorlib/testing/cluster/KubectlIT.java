@@ -41,6 +41,7 @@ class KubectlIT {
     }
 
     @Test
+    @Slow
     void saysOfOurServerWhatItSaysOfKubernetes() throws Exception {
         Path program = kubectl();
         var scheduler = new RealScheduler();

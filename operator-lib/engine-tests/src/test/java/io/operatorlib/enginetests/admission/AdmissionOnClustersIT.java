@@ -53,6 +53,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.yaml.snakeyaml.Yaml;
 import testsupport.FreePorts;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** Two replicas with admission webhooks, over TLS, with no other permissions than those that the operator prints. */
 @Timeout(600)
@@ -212,6 +213,7 @@ class AdmissionOnClustersIT {
     }
 
     @Test
+    @Slow
     void inOneNamespaceOfARealApiServerWatchingAnother(@TempDir Path folder) throws Exception {
         try (var real = new KubeApiServerProcess(Programs.kubernetes())) {
             var client = new KubeClient(real.api());

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import testsupport.Slow;
 
 /** Releases that move the storage of {@link Notes} to v2, on any API server. */
 abstract class HubChangeCases {
@@ -187,6 +188,7 @@ abstract class HubChangeCases {
     @ParameterizedTest
     @FieldSource("SIZES")
     @Execution(ExecutionMode.SAME_THREAD)
+    @Slow
     void anOperatorThatIsKilledHalfwayUnderAWriterLosesNoValue(int resources) throws InterruptedException {
         storeInV1();
         var declared = new HashMap<>(Map.of("full", "hello", "plain", ""));

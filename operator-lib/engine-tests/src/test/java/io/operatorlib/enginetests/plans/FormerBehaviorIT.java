@@ -61,6 +61,7 @@ class FormerBehaviorIT {
             "a copied ID is accepted: false");
 
     @Test
+    @Slow
     void byDefaultTheLaterMeaningsHold() {
         assertThat(run("")).contains(AFTER_765ABB2C).contains(AFTER_F42BC985);
     }

@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Programs;
 import testsupport.Servers;
+import testsupport.Slow;
 
 /** Generated programs on a real kube-apiserver with its controller manager. Each has its own namespaces and API group. */
+@Slow
 class GeneratedProgramsIT {
     /** A program mostly waits, and two cores serve this many. */
     private static final int AT_ONCE = 5;

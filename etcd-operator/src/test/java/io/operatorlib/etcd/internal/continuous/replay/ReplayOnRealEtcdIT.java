@@ -29,6 +29,7 @@ import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /** From a writer through the uploader, the replay and etcdutl to a new etcd. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -83,6 +84,7 @@ final class ReplayOnRealEtcdIT {
     }
 
     @Test
+    @Slow
     void changesLargerThanTheQuotaAreRestoredWithinItAndAgainAfterARestore() throws Exception {
         var server = EtcdServer.launch(Programs.etcd(6), folder, Loopback.host());
         try {

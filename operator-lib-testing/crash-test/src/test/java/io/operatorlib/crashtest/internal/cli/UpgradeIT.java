@@ -73,6 +73,7 @@ class UpgradeIT {
     }
 
     @Test
+    @Slow
     void aRenamedSecretFailsAlthoughTheOldOneStaysAndNoPodNamesIt() throws IOException {
         edit("tiny.py", "new.py", "\"login\"", "\"admin\"");
         edit("tiny.py, shop, v2", "new.py, shop, v2");

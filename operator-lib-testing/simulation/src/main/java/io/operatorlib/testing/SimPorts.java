@@ -98,6 +98,7 @@ public final class SimPorts {
      * Makes a call that can change an external system. Other threads run first, and a fault can be injected.
      *
      * @param what the call's name in the event log and in reports
+     * @param body changes only the simulated system; checks repeat it to let somebody else make that change
      * @param noReply makes the exception for an outage or a lost reply, after which the caller does not know whether the call succeeded.
      *     Use the exception of your client, or an {@code UncheckedIOException}: one of {@code java.lang} or {@code
      *     java.util} that escapes from the operator's code counts as a bug
@@ -108,6 +109,9 @@ public final class SimPorts {
         kernel.pass();
         if (process.isOperator() && kernel.external().refusesWrite()) {
             throw refuse(what, noReply);
+        }
+        if (process.isOperator()) {
+            kernel.external().recordWrite(what, body);
         }
         return effects.performExternal(process, what, body, noReply);
     }

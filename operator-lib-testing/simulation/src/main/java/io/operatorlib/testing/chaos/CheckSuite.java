@@ -4,9 +4,12 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.neighbours.Deletions;
+import io.operatorlib.testing.internal.neighbours.ExternalDrift;
 import io.operatorlib.testing.internal.neighbours.ExternalNames;
 import io.operatorlib.testing.internal.neighbours.Outages;
+import io.operatorlib.testing.internal.neighbours.PartialCleanup;
 import io.operatorlib.testing.internal.neighbours.References;
+import io.operatorlib.testing.internal.neighbours.SpecEdits;
 import io.operatorlib.testing.internal.neighbours.Survey;
 import io.operatorlib.testing.internal.neighbours.Trial;
 import java.util.List;
@@ -38,7 +41,7 @@ final class CheckSuite<W> {
     CheckSuite(ChaosScenario<W> given, Chaos settings) {
         this.plain = given.afterFixture((sim, cluster) -> {
             cluster.collectGarbage();
-            SimInternals.Unstable.external(sim).followReads();
+            SimInternals.Unstable.external(sim).followCalls();
         });
         this.chaos = settings.withSettledEdits();
         this.life = new WholeLife<>(
@@ -59,6 +62,14 @@ final class CheckSuite<W> {
                 prepareTrials(name, References::deletedFirst, NO_REFERENCE + " in a resource's namespace");
             case RENAMES ->
                 prepareTrials(name, ExternalNames::renames, "it needs an edit, a cleanup and SimPorts.call");
+            case LEFTOVERS -> prepareTrials(name, PartialCleanup::trials, "it needs a cleanup and SimPorts.call");
+            case DRIFT ->
+                prepareTrials(
+                        name, ExternalDrift::trials, "it needs a poll, and a cleanup or an edit with external writes");
+            case SPEC_EDITS ->
+                life.canStartFresh()
+                        ? prepareTrials(name, SpecEdits::trials, "the spec has no fields")
+                        : new Omitted(NO_FRESH_START);
             case FRESH_STARTS ->
                 edits == 0
                         ? new Omitted("it needs an edit")
@@ -76,7 +87,9 @@ final class CheckSuite<W> {
             case NEIGHBOURS ->
                 report(() -> chaos.trials(
                                 scenario,
-                                TrialSet.ofNeighbours().plus(Neighbour.SECOND_RESOURCE, ExternalNames::namesakes))
+                                TrialSet.ofNeighbours()
+                                        .plus(Neighbour.SECOND_RESOURCE, ExternalNames::namesakes)
+                                        .plus(Neighbour.SECOND_RESOURCE, ExternalNames::prefixes))
                         .play());
             case CRASH_POINTS -> new Applies(() -> summarize(chaos.crashPoints(scenario)));
             case MISSED_EVENTS -> new Applies(() -> summarize(chaos.missedEvents(scenario)));

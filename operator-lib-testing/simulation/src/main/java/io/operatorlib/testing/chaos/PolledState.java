@@ -2,16 +2,14 @@ package io.operatorlib.testing.chaos;
 
 import com.google.common.collect.Sets;
 import io.operatorlib.testing.internal.ExternalSystems;
-import java.lang.reflect.RecordComponent;
+import io.operatorlib.testing.internal.ExternalValue;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The last results of an operator's polls, as the values of each field. The order of a list does not count.
@@ -22,49 +20,17 @@ import org.jspecify.annotations.Nullable;
 record PolledState(Map<String, Map<String, Set<String>>> byPoll) {
     static final PolledState NONE = new PolledState(Map.of());
 
-    /** What {@link ChaosScenario#ignoreField} calls polled state. */
-    private static final String RESOURCE = "polls";
-
-    /** No answer is nested more deeply, unless it contains itself. */
-    private static final int DEEPEST = 16;
-
     static PolledState of(ExternalSystems external, Exclusions excluded) {
         var byPoll = new TreeMap<String, Map<String, Set<String>>>();
-        external.polled().forEach((poll, value) -> {
+        external.polled().forEach((poll, answer) -> {
             var fields = new TreeMap<String, Set<String>>();
-            flatten(poll.type().getSimpleName(), value, fields, DEEPEST);
-            fields.keySet().removeIf(path -> excluded.hasField(RESOURCE, path));
-            byPoll.put(poll.type().getSimpleName() + " for " + poll.resource(), fields);
+            for (ExternalValue value : poll.listValues(answer)) {
+                fields.computeIfAbsent(value.path(), any -> new TreeSet<>()).add(value.text());
+            }
+            fields.keySet().removeIf(path -> excluded.hasField(ExternalValue.RESOURCE, path));
+            byPoll.put(poll.toString(), fields);
         });
         return new PolledState(byPoll);
-    }
-
-    private static void flatten(String path, @Nullable Object value, Map<String, Set<String>> fields, int depth) {
-        if (value == null || depth == 0) {
-            return;
-        }
-        if (value instanceof Optional<?> optional) {
-            flatten(path, optional.orElse(null), fields, depth - 1);
-        } else if (value instanceof Collection<?> items) {
-            items.forEach(item -> flatten(path + "[]", item, fields, depth - 1));
-        } else if (value instanceof Map<?, ?> map) {
-            map.forEach((key, item) -> flatten(path + "." + key, item, fields, depth - 1));
-        } else if (value instanceof Record) {
-            for (RecordComponent component : value.getClass().getRecordComponents()) {
-                flatten(path + "." + component.getName(), read(component, value), fields, depth - 1);
-            }
-        } else {
-            fields.computeIfAbsent(path, any -> new TreeSet<>()).add(value.toString());
-        }
-    }
-
-    private static @Nullable Object read(RecordComponent component, Object value) {
-        var accessor = component.getAccessor();
-        try {
-            return accessor.trySetAccessible() ? accessor.invoke(value) : null;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot read " + component + " of polled state", e);
-        }
     }
 
     /**
@@ -85,8 +51,8 @@ record PolledState(Map<String, Map<String, Set<String>>> byPoll) {
                         .toList();
                 findAgreed(fresh, poll, path)
                         .filter(expected -> isOutdated(actual, expected, former))
-                        .ifPresent(expected -> outdated.add(
-                                RESOURCE + " of " + poll + ": " + path + " is " + actual + " instead of " + expected));
+                        .ifPresent(expected ->
+                                outdated.add(poll + ": " + path + " is " + actual + " instead of " + expected));
             }
         });
         return outdated;

@@ -1,27 +1,26 @@
 package io.operatorlib.testing.chaos;
 
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.neighbours.Dependencies;
+import io.operatorlib.testing.internal.neighbours.SimilarValues;
 import io.operatorlib.testing.internal.neighbours.Survey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
- * Edits of the ConfigMaps and Secrets that resources refer to, each of which changes one character of one value.
+ * Edits of the ConfigMaps and Secrets that resources refer to, each of which changes one character of one value, or removes a key.
  *
  * <p>The new value can be nonsense, such as a token that the external system refuses. So an edit is used only if a fresh
  * start with it works as well as one without it. What the edit changes in a fresh start must then change
  * under the running operator, too.
  */
 final class ReferenceEdits<W> {
-    /** The keys of one object that are edited: each costs two runs, and an operator treats many keys alike. */
+    /** The keys of one object that are edited: each costs up to four runs, and an operator treats many keys alike. */
     private static final int MOST_KEYS = 6;
-
-    private static final Pattern LAST_CHARACTER = Pattern.compile("\\p{Alnum}(?=\\P{Alnum}*$)");
 
     private final List<String> edits = new ArrayList<>();
     private final WholeLife<W> life;
@@ -37,12 +36,18 @@ final class ReferenceEdits<W> {
                 var changed = new JsonObject();
                 changed.addProperty(
                         key,
-                        kind.equals("Secret") ? changeEncoded(Json.text(data, key)) : change(Json.text(data, key)));
+                        kind.equals("Secret")
+                                ? changeEncoded(Json.text(data, key))
+                                : SimilarValues.change(Json.text(data, key)));
                 scenario = scenario.patch(
                         edit,
                         reference.path(),
                         Json.with(new JsonObject(), "data", changed).toString());
                 edits.add(edit);
+                String removal = edit.replaceFirst("edited$", "removed");
+                changed.add(key, JsonNull.INSTANCE);
+                scenario = scenario.patch(removal, reference.path(), "{\"data\": " + changed + "}");
+                edits.add(removal);
             }
         }
         this.life = new WholeLife<>(scenario, survey);
@@ -50,15 +55,7 @@ final class ReferenceEdits<W> {
 
     private static String changeEncoded(String base64) {
         String text = new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
-        return Base64.getEncoder().encodeToString(change(text).getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    /** Replaces the last letter or digit by its neighbour, so that a number stays a number. */
-    private static String change(String text) {
-        return LAST_CHARACTER
-                .matcher(text)
-                .replaceFirst(last ->
-                        String.valueOf((char) (last.group().charAt(0) + ("9zZ".contains(last.group()) ? -1 : 1))));
+        return Base64.getEncoder().encodeToString(SimilarValues.change(text).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** A schedule for each edit with which the resources work. */

@@ -11,6 +11,7 @@ import io.operatorlib.testing.internal.neighbours.ScenarioSteps;
 import io.operatorlib.testing.internal.neighbours.Stage;
 import io.operatorlib.testing.internal.neighbours.Survey;
 import io.operatorlib.testing.internal.neighbours.Trial;
+import io.operatorlib.testing.internal.state.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -191,6 +192,10 @@ final class TrialRuns<W> {
     }
 
     private Result play(Consumer<Stage> trial, @Nullable Consumer<String> sink) {
+        return play(SEED, trial, sink);
+    }
+
+    private Result play(long seed, Consumer<Stage> trial, @Nullable Consumer<String> sink) {
         try (var run = new ScenarioRun<>(scenario)) {
             var remark = new StringBuilder();
             var notChecked = new ArrayList<String>();
@@ -198,7 +203,7 @@ final class TrialRuns<W> {
             var stages = new ArrayList<Stage>(1);
             Supplier<String> difference =
                     () -> stages.stream().anyMatch(Stage::followsScenario) ? run.difference(reference) : "";
-            RunResult result = RunResult.of(run, SEED, sink, difference, (sim, coverage) -> {
+            RunResult result = RunResult.of(run, seed, sink, difference, (sim, coverage) -> {
                 W world = run.build(sim);
                 var stage = new Stage(sim, scenario.cluster(world), new Steps(run, sim, world));
                 stages.add(stage);
@@ -307,9 +312,19 @@ final class TrialRuns<W> {
 
         @Override
         public <R> Optional<R> inAnotherRun(Function<Stage, R> otherRun) {
+            return inAnotherRun(SEED, otherRun);
+        }
+
+        @Override
+        public <R> Optional<R> inAnotherRun(long seed, Function<Stage, R> otherRun) {
             var result = new ArrayList<R>(1);
-            var unused = play(stage -> result.add(otherRun.apply(stage)), null);
+            var unused = play(seed, stage -> result.add(otherRun.apply(stage)), null);
             return result.stream().findFirst();
+        }
+
+        @Override
+        public State state() {
+            return run.state(world).withoutHistory().state();
         }
 
         @Override

@@ -3,16 +3,19 @@ package io.operatorlib.testing.internal;
 import io.operatorlib.ExternalState;
 import io.operatorlib.testing.Crashed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run knows of the systems outside Kubernetes: the operator's reads and polls, and an outage.
+ * What one run knows of the systems outside Kubernetes: the operator's reads, polls and writes, and an outage.
  *
  * <p>A read changes nothing, so a check can repeat it to see the system, even after the resource is gone.
  */
@@ -23,13 +26,33 @@ public final class ExternalSystems {
     private record Read(String firstAnswer, Supplier<?> body) {}
 
     /** A type of external state of one resource. */
-    public record Poll(String resource, Class<?> type) {}
+    public record Poll(String resource, Class<?> type) {
+        public Set<ExternalValue> listValues(Object answer) {
+            return ExternalValue.listAll(toString(), type.getSimpleName(), answer);
+        }
+
+        @Override
+        public String toString() {
+            return ExternalValue.RESOURCE + " of " + type.getSimpleName() + " for " + resource;
+        }
+    }
+
+    /** A write of the operator, which a check can repeat as if somebody else made it. */
+    public record Write(String name, Supplier<?> body) {
+        public void repeat() {
+            var unused = attempt(body);
+        }
+    }
 
     private final LongSupplier nanos;
     private final Map<String, Read> reads = new TreeMap<>();
     private final Map<Poll, Object> polled = new HashMap<>();
     private final Map<Poll, Long> retries = new HashMap<>();
-    private boolean followsReads;
+    private final Map<String, Set<ExternalValue>> firstValues = new HashMap<>();
+    private final List<Write> made = new ArrayList<>();
+    private long lastPollDue;
+    private boolean failsAtNextRead;
+    private boolean followsCalls;
     private int writes;
     private int firstRefusedWrite;
     private long readsFailUntil;
@@ -40,14 +63,15 @@ public final class ExternalSystems {
         this.nanos = nanos;
     }
 
-    /** Keeps the operator's reads from now on. */
-    public void followReads() {
-        followsReads = true;
+    /** Keeps the operator's calls from now on. */
+    public void followCalls() {
+        followsCalls = true;
     }
 
     /** Records a read of the operator that was answered. */
     public void recordRead(String what, Supplier<?> body, @Nullable Object answer) {
-        if (followsReads) {
+        if (followsCalls) {
+            firstValues.computeIfAbsent(what, any -> listValues(what, answer));
             reads.compute(
                     what,
                     (name, known) -> new Read(known == null ? String.valueOf(answer) : known.firstAnswer(), body));
@@ -71,8 +95,45 @@ public final class ExternalSystems {
     }
 
     private static Optional<String> repeat(Read read) {
+        return attempt(() -> String.valueOf(read.body().get()));
+    }
+
+    /** The values of each read that can be repeated now, by its name. */
+    public Map<String, Set<ExternalValue>> readValuesAgain() {
+        var values = new TreeMap<String, Set<ExternalValue>>();
+        new TreeMap<>(reads)
+                .forEach((what, read) ->
+                        attempt(() -> listValues(what, read.body().get())).ifPresent(now -> values.put(what, now)));
+        return values;
+    }
+
+    private static Set<ExternalValue> listValues(String read, @Nullable Object answer) {
+        return ExternalValue.listAll(
+                read, answer instanceof Record ? answer.getClass().getSimpleName() : "answer", answer);
+    }
+
+    /** Whether the first answer of its read or poll had a value. */
+    public boolean hadAtFirst(ExternalValue value) {
+        return firstValues.getOrDefault(value.source(), Set.of()).contains(value);
+    }
+
+    /** Records a write of the operator that no outage has refused. */
+    public void recordWrite(String what, Supplier<?> body) {
+        if (followsCalls) {
+            made.add(new Write(what, body));
+        }
+    }
+
+    /** The recorded writes that take place during a part of the run. */
+    public List<Write> listWritesDuring(Runnable part) {
+        int before = made.size();
+        part.run();
+        return List.copyOf(made.subList(before, made.size()));
+    }
+
+    private static <R> Optional<R> attempt(Supplier<R> call) {
         try {
-            return Optional.of(String.valueOf(read.body().get()));
+            return Optional.ofNullable(call.get());
         } catch (RuntimeException | Crashed e) {
             return Optional.empty(); // it has former credentials, or the clock of a crashed process
         }
@@ -89,7 +150,11 @@ public final class ExternalSystems {
 
     void recordPoll(String resource, Class<?> type, ExternalState<?> state, long nextAt) {
         var poll = new Poll(resource, type);
+        lastPollDue = Math.max(lastPollDue, nextAt);
         if (state instanceof ExternalState.Known<?> known) {
+            if (followsCalls) {
+                firstValues.computeIfAbsent(poll.toString(), any -> poll.listValues(known.value()));
+            }
             polled.put(poll, known.value());
             retries.remove(poll);
         } else {
@@ -110,6 +175,11 @@ public final class ExternalSystems {
                 .reduce(0, Math::max));
     }
 
+    /** The time until the library has repeated every poll. */
+    public Duration untilAllPolledAgain() {
+        return Duration.ofNanos(Math.max(0, lastPollDue - nanos.getAsLong()));
+    }
+
     /** Begins an outage of reads. */
     public void failReads() {
         readsFailUntil = nanos.getAsLong() + OUTAGE.toNanos();
@@ -126,8 +196,17 @@ public final class ExternalSystems {
         firstRefusedWrite = write;
     }
 
+    /** Begins such an outage right before the next read. */
+    public void failAllAtNextRead() {
+        failsAtNextRead = true;
+    }
+
     /** Whether a read of the operator fails now. */
     public boolean refusesRead() {
+        if (failsAtNextRead) {
+            failsAtNextRead = false;
+            failAll();
+        }
         return refuseUntil(readsFailUntil);
     }
 

@@ -121,6 +121,8 @@ class ChecksTest {
                 .containsExactly(
                         "lateReferences",
                         "deletedReferences",
+                        "leftovers",
+                        "drift",
                         "earlyDeletions",
                         "userActions",
                         "outages",
@@ -139,7 +141,7 @@ class ChecksTest {
                         "the child exists",
                         () -> cluster.get(V1ConfigMap.class, "a-client").isPresent()));
 
-        assertThatThrownBy(() -> run("lateReferences", scenario))
+        assertThatThrownBy(() -> run("earlyDeletions", scenario))
                 .isInstanceOf(TestAbortedException.class)
                 .hasMessageContaining("the setup waits for the operator");
     }
@@ -150,6 +152,13 @@ class ChecksTest {
         assertThatThrownBy(() -> run(
                         "crashPoints", Topics.scenario(Bug.UNKNOWN_IS_REMOVED).ignoreEffects("heartbeat")))
                 .hasMessageContaining("something is left in an external system");
+    }
+
+    @Test
+    void aFurtherCheckDoesNotEnterTheSetOfARelease() {
+        assertThat(CheckName.values())
+                .as("V0_4 has all of these; give a further check a new set")
+                .hasSize(17);
     }
 
     @Test

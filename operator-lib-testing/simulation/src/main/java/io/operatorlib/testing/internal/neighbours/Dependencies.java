@@ -16,12 +16,14 @@ import java.util.Set;
  * @param resourcePaths the API paths of the objects that it reconciles at any time
  * @param references the other objects of the setup that it gets, or whose kind it watches
  * @param readsExternal whether it reads an external system through {@code SimPorts}
+ * @param polls whether it polls an external system
  * @param effectsOfSetup the number of its effects from the setup to the first edit
  */
 public record Dependencies(
         List<String> resourcePaths,
         List<Reference> references,
         boolean readsExternal,
+        boolean polls,
         int effectsOfSetup,
         List<Conversion<?, ?>> conversions) {
 
@@ -81,6 +83,7 @@ public record Dependencies(
                     resources.stream().map(stage.api::path).toList(),
                     references,
                     stage.external().hasReads(),
+                    !stage.external().polled().isEmpty(),
                     effectsOfSetup,
                     SimInternals.Unstable.conversions(stage.cluster));
         }

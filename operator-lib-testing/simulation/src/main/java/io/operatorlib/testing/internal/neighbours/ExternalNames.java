@@ -25,6 +25,35 @@ public final class ExternalNames {
                 .toList();
     }
 
+    /** A resource is deleted beside one whose name begins with its own. Its cleanup must spare the things of that one. */
+    public static List<Trial> prefixes(Survey survey) {
+        return survey.resources().stream()
+                .filter(id -> cleansUp(survey))
+                .map(id -> new Trial(id + " is deleted beside " + id.name() + "-2", stage -> checkPrefix(stage, id)))
+                .toList();
+    }
+
+    private static void checkPrefix(Stage stage, ObjectId original) {
+        stage.setUp();
+        stage.leaveScenario();
+        ObjectId copy = original.named(original.name() + "-2");
+        Set<String> ofOriginal = findChanged(stage);
+        if (!stage.api.create(copy, stage.history.get(original).orElseThrow())) {
+            throw new Trial.Impossible("the API server refuses " + copy);
+        }
+        stage.awaitRest(Stage.SETTLED);
+        Set<String> existing = findChanged(stage);
+        existing.removeIf(read -> !read.contains(copy.name()) || ofOriginal.contains(read));
+        var removed = new TreeSet<String>();
+        stage.sim.observeActs(call -> removed.addAll(findRestored(stage, existing)));
+        stage.beginDeletion(List.of(original), "Background");
+        stage.awaitRest(Stage.SETTLED);
+        stage.require(
+                removed.isEmpty(),
+                () -> "the cleanup of " + original + " removed what " + copy + " reads with " + removed
+                        + "\nadvice: remove only things with the resource's exact name, or check their owner");
+    }
+
     private static boolean cleansUp(Survey survey) {
         return survey.hasCleanup() && survey.dependencies().readsExternal();
     }

@@ -78,10 +78,17 @@ final class History {
     History(SimCluster cluster, NeighbourApi api) {
         this.cluster = cluster;
         this.api = api;
+        reload();
+        cluster.server().observe(this::observe);
+    }
+
+    /** Reads all objects, as is necessary when they have changed without a request. */
+    void reload() {
+        objects.clear();
+        byUid.clear();
         api.kinds().stream()
                 .filter(kind -> isTracked(kind.plural()))
                 .forEach(kind -> api.list(kind.resource()).forEach(this::store));
-        cluster.server().observe(this::observe);
     }
 
     static boolean isTracked(String plural) {

@@ -2,7 +2,6 @@ package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.internal.state.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,12 +61,14 @@ public final class OffAndOn {
         stage.leaveScenario();
         Phase first = Phase.of(stage);
         ScenarioSteps.Baseline baseline = stage.scenario.recordBaseline();
-        if (!setSpec(change.spec(), change.description())) {
+        if (!stage.setSpec(resource, change.spec(), change.description())) {
             return;
         }
         stage.awaitRest(Stage.SETTLED);
-        Optional<Phase> fresh =
-                stage.scenario.inAnotherRun(other -> new OffAndOn(other, resource).startFresh(start, change));
+        Optional<Phase> fresh = stage.scenario.inAnotherRun(other -> {
+            other.startFresh(start, resource, change.spec());
+            return Phase.of(other);
+        });
         if (fresh.isEmpty()) {
             stage.notChecked("what a part leaves behind, because the scenario has no fresh start");
         } else if (change.flips() && fresh.get().children().isEmpty()) {
@@ -122,32 +123,6 @@ public final class OffAndOn {
         }
     }
 
-    private boolean setSpec(JsonObject spec, String description) {
-        stage.sim.note("user: " + description);
-        JsonObject patch = Json.diff(Json.object(stage.history.get(resource).orElseThrow(), "spec"), spec);
-        boolean accepted = stage.api.patch(resource, "", Json.with(new JsonObject(), "spec", patch));
-        if (!accepted) {
-            stage.impossible("the API server refuses the change " + patch + " of " + resource);
-        }
-        return accepted;
-    }
-
-    /** Lets the operator see the resource for the first time when it has the changed spec. */
-    private Phase startFresh(Phase start, SpecSwitch change) {
-        stage.leaveScenario();
-        stage.sim.pass(Stage.STARTUP);
-        var partition = new ApiFault.Partition();
-        stage.sim.begin(partition);
-        stage.history.beginSetup();
-        stage.scenario.beginSetup();
-        start.edits().forEach(stage.scenario::edit);
-        stage.requireInjected(setSpec(change.spec(), change.description()));
-        stage.sim.crash();
-        stage.sim.end(partition);
-        stage.awaitRest(Stage.SETTLED);
-        return Phase.of(stage);
-    }
-
     private Optional<ObjectId> findLeftover(Phase first, Phase fresh) {
         Phase now = Phase.of(stage);
         // an operator that does not accept the spec rightly keeps what it has
@@ -157,7 +132,7 @@ public final class OffAndOn {
     }
 
     /** Data may stay, and so may the passwords for it. */
-    private static Optional<ObjectId> findSurplus(Phase now, Phase expected) {
+    static Optional<ObjectId> findSurplus(Phase now, Phase expected) {
         boolean keepsData =
                 now.work().beyond(expected.work()).find(ObjectId::isClaim).isPresent();
         return now.findMissingIn(expected)
@@ -166,7 +141,7 @@ public final class OffAndOn {
     }
 
     /** The roles of pods and the sizes of volumes depend on the past. */
-    private static boolean isCompared(Phase first, Field field) {
+    static boolean isCompared(Phase first, Field field) {
         ObjectId id = ObjectId.holding(field);
         return first.children().containsKey(id)
                 && !id.isPod()
@@ -179,7 +154,7 @@ public final class OffAndOn {
     /** Sets an earlier spec, and requires the earlier state. Returns false if the API server or the operator declines. */
     private boolean returnTo(Phase earlier, String when, Supplier<Optional<String>> furtherCheck) {
         Phase from = Phase.of(stage);
-        if (!setSpec(earlier.spec(resource), "the spec is changed back")) {
+        if (!stage.setSpec(resource, earlier.spec(resource), "the spec is changed back")) {
             return false;
         }
         stage.awaitNoProblem(() -> {

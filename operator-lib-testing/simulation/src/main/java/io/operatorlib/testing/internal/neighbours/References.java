@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,13 +20,22 @@ public final class References {
                         new ObjectId(one.id().resource(), namespace, one.id().name()), one.object()));
     }
 
-    /** Each referenced object is missing when the operator first sees the resources. They must work once it exists. */
+    /** Each referenced object is missing for a while: at first, and later. The resources must work once it exists. */
     public static List<Trial> late(Survey survey) {
-        return survey.dependencies().references().stream()
-                .map(one -> new Trial(
-                        one.id() + " is created after the resources",
-                        stage -> createLate(stage, one, survey.phases().get(0))))
-                .toList();
+        var trials = new ArrayList<Trial>();
+        Phase usual = survey.phases().get(0);
+        for (Dependencies.Reference one : survey.dependencies().references()) {
+            trials.add(new Trial(one.id() + " is created after the resources", stage -> createLate(stage, one, usual)));
+            trials.add(new Trial(one.id() + " is deleted, and created again", stage -> replace(stage, one, usual)));
+        }
+        return trials;
+    }
+
+    private static void replace(Stage stage, Dependencies.Reference reference, Phase usual) {
+        stage.setUp();
+        stage.leaveScenario();
+        stage.beginDeletion(List.of(reference.id()), "Background");
+        createAfterPause(stage, reference, usual);
     }
 
     private static void createLate(Stage stage, Dependencies.Reference reference, Phase usual) {
@@ -37,6 +47,10 @@ public final class References {
         stage.beginDeletion(List.of(reference.id()), "Background");
         stage.sim.crash();
         stage.sim.end(partition);
+        createAfterPause(stage, reference, usual);
+    }
+
+    private static void createAfterPause(Stage stage, Dependencies.Reference reference, Phase usual) {
         stage.sim.pass(Stage.SETTLED);
         if (!stage.api.create(reference.id(), reference.object())) {
             throw new Trial.Impossible(reference.id() + " cannot be created later");
@@ -58,7 +72,34 @@ public final class References {
                 trials.add(new Trial(first + " is deleted before the resources", stage -> deleteFirst(stage, first)));
             }
         }
+        if (!trials.isEmpty() && survey.hasCleanup()) {
+            trials.add(new Trial("a namespace with copies of the resources is deleted", References::deleteNamespace));
+        }
         return trials;
+    }
+
+    private static void deleteNamespace(Stage stage) {
+        stage.setUp();
+        stage.leaveScenario();
+        String namespace = SecondResources.OTHER_NAMESPACE;
+        boolean copied = false;
+        for (ObjectId id : stage.history.resources()) {
+            prepareNamespace(stage, id, namespace);
+            copied |= stage.api.create(
+                    new ObjectId(id.resource(), namespace, id.name()),
+                    stage.history.get(id).orElseThrow());
+        }
+        if (!copied) {
+            throw new Trial.Impossible("the API server refuses copies in another namespace");
+        }
+        stage.awaitRest(Stage.SETTLED);
+        stage.beginDeletion(List.of(new ObjectId("namespaces", "", namespace)), "Background");
+        stage.awaitNoProblem(() -> stage.history.resources().stream()
+                .filter(id -> id.namespace().equals(namespace)
+                        && Json.deleting(stage.history.get(id).orElseThrow()))
+                .findFirst()
+                .map(id -> "the deletion of the namespace hangs, because the cleanup of " + id + " does not end"
+                        + "\nadvice: such a namespace loses its objects in any order, and accepts no new ones"));
     }
 
     private static void deleteFirst(Stage stage, ObjectId first) {

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.neighbours;
 
 import io.operatorlib.testing.internal.state.Field;
+import io.operatorlib.testing.internal.state.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,12 @@ public interface ScenarioSteps {
 
     /** The result of a function in a new run of the scenario; empty if that run fails. */
     <R> Optional<R> inAnotherRun(Function<Stage, R> otherRun);
+
+    /** The same with another seed, so with other random values. */
+    <R> Optional<R> inAnotherRun(long seed, Function<Stage, R> otherRun);
+
+    /** The fields of all objects, apart from ignored ones. */
+    State state();
 
     /** An earlier state of this run. */
     interface Baseline {

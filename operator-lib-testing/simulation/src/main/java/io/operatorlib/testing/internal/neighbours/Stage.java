@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal.neighbours;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.engine.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
@@ -164,6 +165,32 @@ public final class Stage {
     void playUntil(Phase phase) {
         setUp();
         phase.edits().forEach(edit -> edit(edit, () -> {}));
+    }
+
+    /** Lets the operator see a resource for the first time when the edits of a phase are made, and it has this spec. */
+    void startFresh(Phase phase, ObjectId resource, JsonObject spec) {
+        leaveScenario();
+        sim.pass(STARTUP);
+        var partition = new ApiFault.Partition();
+        sim.begin(partition);
+        history.beginSetup();
+        scenario.beginSetup();
+        phase.edits().forEach(scenario::edit);
+        requireInjected(setSpec(resource, spec, "the spec is edited"));
+        sim.crash();
+        sim.end(partition);
+        awaitRest(SETTLED);
+    }
+
+    /** Edits a resource, and does not wait. Returns false if the API server refuses that; the run then does not count. */
+    boolean setSpec(ObjectId resource, JsonObject spec, String description) {
+        sim.note("user: " + description);
+        JsonObject patch = Json.diff(Json.object(history.get(resource).orElseThrow(), "spec"), spec);
+        boolean accepted = api.patch(resource, "", Json.with(new JsonObject(), "spec", patch));
+        if (!accepted) {
+            impossible("the API server refuses the change " + patch + " of " + resource);
+        }
+        return accepted;
     }
 
     /** The edits that have been made and waited for. */

@@ -48,6 +48,10 @@ record Work(List<ObjectId> created, List<String> calls) {
                         .toList());
     }
 
+    boolean isEmpty() {
+        return created.isEmpty() && calls.isEmpty();
+    }
+
     private long count(String resource) {
         return created.stream()
                 .filter(id -> id.resource().equals(resource))

@@ -1,0 +1,69 @@
+package io.operatorlib.testing.internal;
+
+import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One value in an answer of an external system.
+ *
+ * @param source the name of the read, or the poll
+ * @param path such as {@code Account.roles[]}; the order of a list does not count
+ */
+public record ExternalValue(String source, String path, String text) {
+    /** What {@code ChaosScenario.ignoreField} calls external state. */
+    public static final String RESOURCE = "polls";
+
+    /** No answer is nested more deeply, unless it contains itself. */
+    private static final int DEEPEST = 16;
+
+    /** Takes records, maps and collections apart. Any other object is one value. */
+    public static Set<ExternalValue> listAll(String source, String root, @Nullable Object answer) {
+        var values = new LinkedHashSet<ExternalValue>();
+        flatten(source, root, answer, values, DEEPEST);
+        return values;
+    }
+
+    private static void flatten(
+            String source, String path, @Nullable Object value, Set<ExternalValue> values, int depth) {
+        if (value == null || depth == 0) {
+            return;
+        }
+        if (value instanceof Optional<?> optional) {
+            flatten(source, path, optional.orElse(null), values, depth - 1);
+        } else if (value instanceof Collection<?> items) {
+            items.forEach(item -> flatten(source, path + "[]", item, values, depth - 1));
+        } else if (value instanceof Map<?, ?> map) {
+            map.forEach((key, item) -> flatten(source, path + "." + key, item, values, depth - 1));
+        } else if (value instanceof Record) {
+            for (RecordComponent component : value.getClass().getRecordComponents()) {
+                flatten(source, path + "." + component.getName(), read(component, value), values, depth - 1);
+            }
+        } else {
+            values.add(new ExternalValue(source, path, value.toString()));
+        }
+    }
+
+    private static @Nullable Object read(RecordComponent component, Object value) {
+        var accessor = component.getAccessor();
+        try {
+            return accessor.trySetAccessible() ? accessor.invoke(value) : null;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + component + " of external state", e);
+        }
+    }
+
+    /** Whether another value is in the same field of the same answer. */
+    public boolean hasPlaceOf(ExternalValue other) {
+        return source.equals(other.source) && path.equals(other.path);
+    }
+
+    @Override
+    public String toString() {
+        return path + " = " + text + " in \"" + source + "\"";
+    }
+}

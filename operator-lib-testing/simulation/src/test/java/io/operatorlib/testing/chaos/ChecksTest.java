@@ -139,7 +139,8 @@ class ChecksTest {
                 .setup((sim, cluster, choice) -> sim.eventually(
                         Duration.ofMinutes(1),
                         "the child exists",
-                        () -> cluster.get(V1ConfigMap.class, "a-client").isPresent()));
+                        () -> cluster.get(V1ConfigMap.class, "a-client").isPresent()))
+                .setup((sim, cluster, choice) -> sim.pass(Duration.ofMinutes(1)));
 
         assertThatThrownBy(() -> run("earlyDeletions", scenario))
                 .isInstanceOf(TestAbortedException.class)

@@ -63,6 +63,9 @@ public final class Deletions {
         Journal journal = SimInternals.Unstable.journal(stage.sim);
         int awaited = journal.size() + effect;
         stage.beginSetup();
+        if (journal.size() >= awaited) {
+            throw new Trial.Impossible("the setup waits for the operator");
+        }
         stage.sim.eventually(
                 stage.scenario.convergence(), "the operator has effect " + effect, () -> journal.size() >= awaited);
         List<ObjectId> resources =

@@ -97,6 +97,8 @@ public final class References {
         stage.awaitNoProblem(() -> stage.history.resources().stream()
                 .filter(id -> id.namespace().equals(namespace)
                         && Json.deleting(stage.history.get(id).orElseThrow()))
+                // a last backup cannot start there, and must not be skipped: a person has to decide
+                .filter(id -> !stage.history.get(id).toString().contains("because it is being terminated"))
                 .findFirst()
                 .map(id -> "the deletion of the namespace hangs, because the cleanup of " + id + " does not end"
                         + "\nadvice: such a namespace loses its objects in any order, and accepts no new ones"));

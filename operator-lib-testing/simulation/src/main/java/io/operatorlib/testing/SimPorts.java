@@ -86,10 +86,7 @@ public final class SimPorts {
         if (process.isOperator() && kernel.external().refusesRead()) {
             throw refuse(what, noReply);
         }
-        R answer = body.get();
-        if (process.isOperator()) {
-            kernel.external().recordRead(what, body, answer);
-        }
+        R answer = process.isOperator() ? kernel.external().read(what, body) : body.get();
         effects.read(what, answer);
         return answer;
     }

@@ -167,13 +167,15 @@ final class Check<W> {
 
     /** Requires the final state of a fresh start, if this check has one. */
     void requireAsFresh(EndState end, List<String> edits) {
+        if (fresh.isEmpty()
+                || scenario.wholeLife().filter(life -> life.declines(edits)).isPresent()) {
+            return;
+        }
         require(
                 Invariants.SAME_AS_FRESH,
                 "the final state differs from a fresh start with the final spec",
                 differences(fresh, edits, runs -> compareWithFresh(end.withoutHistory(), runs)));
-        if (!fresh.isEmpty()) {
-            requireCurrentExternalState(end, edits);
-        }
+        requireCurrentExternalState(end, edits);
     }
 
     private List<String> compareWithFresh(EndState end, List<EndState> runs) {

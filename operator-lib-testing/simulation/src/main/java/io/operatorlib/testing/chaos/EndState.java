@@ -33,6 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The objects of a cluster at the end of a run, without Events, Leases, and objects whose owners were deleted. It is
@@ -172,6 +173,14 @@ record EndState(
                 && findChangedFields(
                                 List.of(other), field -> field.path().matches("status[.]conditions\\[.*][.]status"))
                         .isEmpty();
+    }
+
+    /** The objects with the condition {@code Ready=True}. */
+    Set<ObjectId> findReady() {
+        return state.objects().keySet().stream()
+                .filter(id -> find(new Field(id, "status.conditions[Ready].status"))
+                        .equals(Optional.of(new Value("\"True\"", "True"))))
+                .collect(Collectors.toSet());
     }
 
     /** This state without what a fresh start cannot have: remembered values, and volumes, which their claims stand for. */

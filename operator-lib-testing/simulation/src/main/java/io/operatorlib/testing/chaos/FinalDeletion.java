@@ -7,6 +7,7 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.internal.neighbours.ExternalView;
 import io.operatorlib.testing.internal.state.ObjectId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,7 +29,7 @@ import java.util.function.Supplier;
  * <p><b>Limits.</b> What is left without faults counts as intended here. {@link Neighbour#GARBAGE_COLLECTOR} judges that.
  */
 final class FinalDeletion<W> {
-    /** @param removed the reads that show something before the deletion, and give their first answer after it */
+    /** @param removed the reads that give their first answer again after the deletion, and the single values that it removes */
     private record Usual(List<ObjectId> objects, List<String> unmet, Set<String> removed, int externalWrites) {}
 
     private final ChaosScenario<W> scenario;
@@ -97,10 +98,18 @@ final class FinalDeletion<W> {
                         + " instead of " + answers.first());
             }
         });
+        readExternal(sim).made().stream()
+                .filter(value -> expected.removed().contains(ObjectId.namePattern(value.toString())))
+                .findFirst()
+                .ifPresent(value -> problems.add("an external system still has " + value));
         scenario.unmet(world).stream()
                 .filter(name -> !expected.unmet().contains(name) && !excused.test(name))
                 .forEach(name -> problems.add("this is not true: " + name));
         return problems;
+    }
+
+    private ExternalView readExternal(Sim sim) {
+        return ExternalView.ofReads(SimInternals.Unstable.external(sim), scenario.exclusions()::hasField);
     }
 
     /** Claims may stay, and their number depends on the specs that the operator has seen. */
@@ -152,6 +161,7 @@ final class FinalDeletion<W> {
         }
         ExternalSystems external = SimInternals.Unstable.external(sim);
         Map<String, ExternalSystems.Answers> before = external.readAgain();
+        ExternalView values = readExternal(sim);
         begin(sim, world);
         sim.pass(scenario.convergence());
         var removed = new HashSet<String>();
@@ -160,6 +170,9 @@ final class FinalDeletion<W> {
                 removed.add(describe(read, answers));
             }
         });
+        ExternalView left = readExternal(sim);
+        left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.toString())));
+        left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.toString())));
         return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes());
     }
 }

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import com.google.common.collect.Sets;
 import io.operatorlib.testing.internal.MutedLogs;
 import io.operatorlib.testing.internal.neighbours.Survey;
 import java.util.List;
@@ -70,9 +71,18 @@ final class WholeLife<W> {
         }
     }
 
+    /** Whether a new resource does not get ready with these edits, as with a pause or a typo. A running one rightly keeps what it has. */
+    boolean declines(List<String> edits) {
+        return findFreshStart(edits)
+                .flatMap(edited -> findFreshStart(List.of())
+                        .filter(usual -> Sets.difference(usual.findReady(), edited.findReady()).stream()
+                                .anyMatch(edited.state().objects()::containsKey)))
+                .isPresent();
+    }
+
     /** The polled values that still belong to an earlier spec, as fresh starts with each spec show. */
     List<String> findOutdated(PolledState actual, List<String> edits) {
-        if (findFreshStart(edits).filter(end -> !end.polled().equals(actual)).isEmpty()) {
+        if (findFreshStart(edits).filter(end -> !end.polled().equals(actual)).isEmpty() || declines(edits)) {
             return List.of();
         }
         List<List<String>> earlier = IntStream.range(0, edits.size())

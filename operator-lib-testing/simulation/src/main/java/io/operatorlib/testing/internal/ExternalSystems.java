@@ -23,7 +23,20 @@ public final class ExternalSystems {
     /** Longer than the deadlines and the first retries of a step, and than the usual interval of a poll. */
     public static final Duration OUTAGE = Duration.ofMinutes(3);
 
-    private record Read(String firstAnswer, Supplier<?> body) {}
+    private record Read(String firstAnswer, Supplier<?> body) {
+        /** Many clients throw for a missing thing. So the exception of the first read is an answer, and any other a failure. */
+        @Nullable
+        Object ask() {
+            try {
+                return body.get();
+            } catch (RuntimeException e) {
+                if (!e.toString().equals(firstAnswer)) {
+                    throw e;
+                }
+                return e;
+            }
+        }
+    }
 
     /** A type of external state of one resource. */
     public record Poll(String resource, Class<?> type) {
@@ -68,8 +81,20 @@ public final class ExternalSystems {
         followsCalls = true;
     }
 
-    /** Records a read of the operator that was answered. */
-    public void recordRead(String what, Supplier<?> body, @Nullable Object answer) {
+    /** Makes a read of the operator, and records it. */
+    public <R> R read(String what, Supplier<R> body) {
+        R answer;
+        try {
+            answer = body.get();
+        } catch (RuntimeException e) {
+            recordRead(what, body, e);
+            throw e;
+        }
+        recordRead(what, body, answer);
+        return answer;
+    }
+
+    private void recordRead(String what, Supplier<?> body, @Nullable Object answer) {
         if (followsCalls) {
             firstValues.computeIfAbsent(what, any -> listValues(what, answer));
             reads.compute(
@@ -95,7 +120,7 @@ public final class ExternalSystems {
     }
 
     private static Optional<String> repeat(Read read) {
-        return attempt(() -> String.valueOf(read.body().get()));
+        return attempt(() -> String.valueOf(read.ask()));
     }
 
     /** The values of each read that can be repeated now, by its name. */
@@ -103,13 +128,14 @@ public final class ExternalSystems {
         var values = new TreeMap<String, Set<ExternalValue>>();
         new TreeMap<>(reads)
                 .forEach((what, read) ->
-                        attempt(() -> listValues(what, read.body().get())).ifPresent(now -> values.put(what, now)));
+                        attempt(() -> listValues(what, read.ask())).ifPresent(now -> values.put(what, now)));
         return values;
     }
 
     private static Set<ExternalValue> listValues(String read, @Nullable Object answer) {
+        Object content = answer instanceof Optional<?> optional ? optional.orElse(null) : answer;
         return ExternalValue.listAll(
-                read, answer instanceof Record ? answer.getClass().getSimpleName() : "answer", answer);
+                read, content instanceof Record ? content.getClass().getSimpleName() : read, content);
     }
 
     /** Whether the first answer of its read or poll had a value. */

@@ -62,6 +62,12 @@ public record ExternalValue(String source, String path, String text) {
         return source.equals(other.source) && path.equals(other.path);
     }
 
+    /** The call that leaves this field out of comparisons, in the answer of a read and in that of a poll. */
+    public String formatExclusion() {
+        String field = path.equals(source) ? path : path.replaceFirst("^.*(?=[.])", "*");
+        return "ChaosScenario.ignoreField(\"" + RESOURCE + "\", \"" + field + "\")";
+    }
+
     @Override
     public String toString() {
         return path + " = " + text + " in \"" + source + "\"";

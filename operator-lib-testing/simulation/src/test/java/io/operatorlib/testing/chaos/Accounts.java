@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -35,17 +36,21 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
         IGNORES_CHANGED_VALUES,
         READY_WITHOUT_ANSWER,
         FAILURE_STAYS,
+        SWALLOWS_FAILURES,
         /** No bug: the operator asks a person instead of repairing a loss. */
-        REPORTS_LOSS
+        REPORTS_LOSS,
+        /** No bug: all accounts share the definition of a role, so it is never removed. */
+        DEFINES_ROLES
     }
 
     record Spec(List<String> roles, int quota) {}
 
     record Status(String synced) {}
 
-    record Account(Map<String, String> settings) {}
+    /** @param revision counts all writes, so an answer never repeats */
+    record Account(Map<String, String> settings, int revision) {}
 
-    record Sync(Account wanted) implements ExternalAction {}
+    record Sync(Map<String, String> wanted) implements ExternalAction {}
 
     static final Kind<Spec, Status> ACCOUNT = Kind.of("example.com", "v1", "Account", Spec.class, Status.class);
 
@@ -69,18 +74,18 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
                 .controller(Controller.of(ACCOUNT)
                         .owns(V1ConfigMap.class)
                         .polls(Account.class, Duration.ofMinutes(20), this::read)
-                        .handles(
-                                Sync.class,
-                                (sync, seen, context) ->
-                                        sync(seen, sync.wanted().settings()))
+                        .handles(Sync.class, (sync, seen, context) -> sync(seen, sync.wanted()))
                         .cleanup(
                                 "example.com/account",
-                                seen -> Plan.<Status>withoutStatus().run(new Sync(new Account(Map.of()))))
+                                seen -> Plan.<Status>withoutStatus().run(new Sync(Map.of())))
                         .reconcile(this::reconcile));
     }
 
     private Plan<Status> reconcile(Observed<Spec, Status> seen) {
         Plan<Status> none = Plan.withoutStatus();
+        if (seen.spec().quota() < 0) {
+            return none.condition(Condition.ready(false, "NegativeQuota", ""));
+        }
         if (seen.externalState(Account.class) instanceof ExternalState.Unknown<Account> unknown) {
             return unknown.pending()
                     ? none
@@ -105,7 +110,7 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
         }
         if (!wanted.equals(actual)) {
             var differs = none.condition(Condition.ready(false, "Differs", ""));
-            return wasSynced && bug == Bug.REPORTS_LOSS ? differs : differs.run(new Sync(new Account(wanted)));
+            return wasSynced && bug == Bug.REPORTS_LOSS ? differs : differs.run(new Sync(wanted));
         }
         var plan = Plan.of(status).condition(Condition.ready(true, "Synced", ""));
         return bug == Bug.CHILD_IS_ONLY_CREATED
@@ -120,17 +125,33 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
     }
 
     private Account read(Observed<Spec, Status> seen) {
+        try {
+            return get(seen);
+        } catch (NoSuchElementException e) {
+            return new Account(Map.of(), 0);
+        }
+    }
+
+    private Account get(Observed<Spec, Status> seen) {
         String prefix = name(seen) + "/";
         return ports.call("get " + name(seen), () -> {
             var settings = new TreeMap<String, String>();
             Maps.filterKeys(server, key -> key.startsWith(prefix))
                     .forEach((key, value) -> settings.put(key.substring(prefix.length()), value));
-            return new Account(settings);
+            if (settings.isEmpty() && bug != Bug.SWALLOWS_FAILURES) {
+                throw new NoSuchElementException("not found");
+            }
+            return new Account(settings, server.getOrDefault("log", "").length());
         });
     }
 
     private void sync(Observed<Spec, Status> seen, Map<String, String> wanted) {
         String name = name(seen);
+        for (String role : seen.spec().roles()) {
+            if (bug == Bug.DEFINES_ROLES && !ports.call("get role " + role, () -> server.containsKey(role))) {
+                write("define " + role, () -> server.put(role, "defined"));
+            }
+        }
         if (bug == Bug.REMOVES_BY_PREFIX && wanted.isEmpty()) {
             write("remove " + name, () -> server.keySet().removeIf(key -> key.startsWith(name)));
         }
@@ -143,6 +164,13 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
     }
 
     private void write(String what, Supplier<?> change) {
-        var unused = ports.effect(what, change, () -> new UncheckedIOException(new IOException("no reply")));
+        try {
+            var unused = ports.effect(what, change, () -> new UncheckedIOException(new IOException("no reply")));
+            server.merge("log", "w", String::concat);
+        } catch (UncheckedIOException e) {
+            if (bug != Bug.SWALLOWS_FAILURES) {
+                throw e;
+            }
+        }
     }
 }

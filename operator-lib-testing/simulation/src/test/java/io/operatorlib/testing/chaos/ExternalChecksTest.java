@@ -23,6 +23,7 @@ class ExternalChecksTest {
             drift      | TRUSTS_STATUS         | neither repairs nor reports the loss
             outages    | READY_WITHOUT_ANSWER  | had Ready=True for the new spec during the outage
             outages    | FAILURE_STAYS         | from a poll at rest
+            outages    | SWALLOWS_FAILURES     | an external system still has Account.settings
             neighbours | REMOVES_BY_PREFIX     | reads with [get default.app-2]
             """)
     void aCheckFindsItsBug(String check, Bug bug, String message) {
@@ -46,6 +47,20 @@ class ExternalChecksTest {
         run(check, withEdit(Bug.NONE));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"specEdits", "leftovers"})
+    void aSharedThingMayStay(String check) throws Throwable {
+        run(check, Accounts.scenario(Bug.DEFINES_ROLES));
+    }
+
+    @Test
+    void aDeclinedSpecIsNotComparedWithAFreshStart() throws Throwable {
+        run(
+                "freshStarts",
+                withEdit(Bug.NONE)
+                        .edit("a typo", Accounts.ACCOUNT, "app", spec -> new Accounts.Spec(spec.roles(), -1)));
+    }
+
     @Test
     void aLossMayBeReportedInsteadOfRepaired() throws Throwable {
         run("drift", withEdit(Bug.REPORTS_LOSS));
@@ -53,6 +68,6 @@ class ExternalChecksTest {
 
     @Test
     void aValueThatIsMeantToStayCanBeDeclared() throws Throwable {
-        run("leftovers", Accounts.scenario(Bug.LEAVES_QUOTA).ignoreField("polls", "Account.settings.quota"));
+        run("leftovers", Accounts.scenario(Bug.LEAVES_QUOTA).ignoreField("polls", "*.quota"));
     }
 }

@@ -93,6 +93,12 @@ public record Wait(String text, Target target, Check check, String subject, Stri
                 lasting.add(copy);
             }
         }
+        if (check == Check.FIELD
+                && lasting.isEmpty()
+                && after.stream()
+                        .allMatch(object -> at(object, subject).findAny().isEmpty())) {
+            return false; // a new object lacks the field without any work of the operator
+        }
         return !holds(before) || !holds(lasting);
     }
 

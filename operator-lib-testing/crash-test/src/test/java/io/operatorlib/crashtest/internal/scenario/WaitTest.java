@@ -57,4 +57,13 @@ class WaitTest {
         assertThat(wait.wasFalse(List.of(gadget("x", 1, "")), List.of())).isTrue();
         assertThat(wait.wasFalse(List.of(), List.of())).isFalse();
     }
+
+    @Test
+    void aFieldThatANewObjectLacksProvesNothing() {
+        var wait = Wait.parse("Gadget/a status.failures=0");
+
+        assertThat(wait.wasFalse(List.of(), List.of(new JsonObject()))).isFalse();
+        assertThat(wait.wasFalse(List.of(), List.of(Json.parse("{\"status\": {\"failures\": 0}}"))))
+                .isTrue();
+    }
 }

@@ -140,6 +140,9 @@ public final class ExternalDrift {
 
     /** A thing can return under another ID, so only a smaller number of values counts. */
     private static Optional<String> findLoss(Stage stage, ExternalView before) {
+        if (before.made().isEmpty()) {
+            throw new Trial.Impossible("no read or poll shows what the operator has made");
+        }
         ExternalView now = ExternalView.of(stage);
         return now.findRemovedSince(before)
                 .filter(value -> now.made().size() < before.made().size())

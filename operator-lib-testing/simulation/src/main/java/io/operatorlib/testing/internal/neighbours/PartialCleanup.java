@@ -3,8 +3,13 @@ package io.operatorlib.testing.internal.neighbours;
 import com.google.gson.JsonArray;
 import io.operatorlib.testing.internal.ExternalValue;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-/** A cleanup that removes one external thing of a resource must remove all of them. One that removes nothing may keep data on purpose. */
+/**
+ * A cleanup that removes an external thing must also remove what the operator has made under the same name, such as the quota of a user.
+ * A thing with another name may be shared, or kept on purpose.
+ */
 public final class PartialCleanup {
     private PartialCleanup() {}
 
@@ -28,18 +33,31 @@ public final class PartialCleanup {
         });
         ExternalView before = ExternalView.ofReads(stage);
         stage.delete(stage.history.resources(), "Background");
-        stage.awaitNoProblem(() -> {
-            ExternalView now = ExternalView.ofReads(stage);
-            return now.findRemovedSince(before)
-                    .findFirst()
-                    .flatMap(removed -> now.made().stream()
-                            .filter(value ->
-                                    before.has(value) && SpecValues.of(declared).occurIn(value))
-                            .findFirst()
-                            .map(left -> "left behind in an external system: " + left
-                                    + ", although the cleanup removed " + removed
-                                    + "\nadvice: if that value is meant to stay, declare ChaosScenario.ignoreField(\""
-                                    + ExternalValue.RESOURCE + "\", \"" + left.path() + "\")"));
-        });
+        stage.awaitNoProblem(() -> findLeftover(SpecValues.of(declared), before, ExternalView.ofReads(stage)));
+    }
+
+    private static Optional<String> findLeftover(SpecValues declared, ExternalView before, ExternalView now) {
+        for (ExternalValue removed : now.findRemovedSince(before).toList()) {
+            Set<String> inRead = declared.findWordsIn(removed.source());
+            Set<String> name = inRead.isEmpty() ? declared.findWordsIn(removed) : inRead;
+            for (ExternalValue left : now.made()) {
+                if (!name.isEmpty()
+                        && before.has(left)
+                        && declared.findWordsIn(left).containsAll(name)
+                        && !isMarked(left, before, now)) {
+                    return Optional.of("left behind in an external system: " + left + ", although the cleanup removed "
+                            + removed + "\nadvice: if that value is meant to stay, declare " + left.formatExclusion());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Some systems keep a deleted thing, with a new state such as {@code DELETED}. */
+    private static boolean isMarked(ExternalValue left, ExternalView before, ExternalView now) {
+        return now.made().stream()
+                .anyMatch(value -> value.source().equals(left.source())
+                        && !before.has(value)
+                        && value.text().matches("\\D+"));
     }
 }

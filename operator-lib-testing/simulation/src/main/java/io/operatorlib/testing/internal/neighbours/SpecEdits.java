@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal.neighbours;
 import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.internal.ExternalValue;
 import io.operatorlib.testing.internal.state.Field;
 import io.operatorlib.testing.internal.state.State;
 import io.operatorlib.testing.internal.state.Value;
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
  */
 public final class SpecEdits {
     private static final String ADVICE =
-            "\nadvice: apply such an edit, make the field immutable, or decline the edit with a condition."
-                    + " If the result is intended, declare it with ChaosScenario.ignoreField or ignoreObjects";
+            "\nadvice: apply such an edit, make the field immutable, or decline the edit with a condition that is new"
+                    + " or changes its status. If the result is intended, declare ";
 
     /** A run at rest. */
     private record Result(Phase phase, State objects, ExternalView external) {
@@ -92,13 +93,13 @@ public final class SpecEdits {
             return;
         }
         stage.awaitRest(Stage.SETTLED);
+        awaitUsualConditions(stage);
         if (findProblem(stage, before, before, List.of(fresh)).isPresent()) {
             // further runs tell what is random, and what a fresh start has differently with any spec
             Result unedited = startFresh(stage, start.spec(resource), 2);
             List<Result> edited = List.of(fresh, startFresh(stage, spec, 2));
             stage.sim.pass(stage.external().untilAllPolledAgain());
-            stage.awaitNoProblem(
-                    () -> findProblem(stage, before, unedited, edited).map(problem -> problem + ADVICE));
+            stage.awaitNoProblem(() -> findProblem(stage, before, unedited, edited));
         }
         Phase.of(stage)
                 .findNewReports(before.phase)
@@ -110,11 +111,19 @@ public final class SpecEdits {
         return stage.scenario
                 .inAnotherRun(seed, other -> {
                     other.startFresh(start, resource, wanted);
+                    awaitUsualConditions(other);
                     return Result.of(other);
                 })
                 .filter(fresh -> works(fresh.phase))
                 .orElseThrow(() -> new Trial.Impossible(
                         "a new resource does not work with " + Json.diff(start.spec(resource), wanted)));
+    }
+
+    /** An external system can be busy for minutes, in which the operator writes nothing. */
+    private void awaitUsualConditions(Stage stage) {
+        if (Phase.of(stage).findNewReports(start).findAny().isPresent()) {
+            stage.sim.pass(stage.scenario.convergence());
+        }
     }
 
     /** An operator that a field pauses does no work at all. */
@@ -132,11 +141,12 @@ public final class SpecEdits {
         Phase wanted = fresh.get(0).phase;
         return OffAndOn.findSurplus(now.phase, wanted)
                 .filter(id -> unedited.phase.children().containsKey(id) && isNamedByFormerSpec(id))
-                .map(id -> id + " is left behind; a new resource with that spec has none")
+                .map(id -> id + " is left behind; a new resource with that spec has none" + ADVICE
+                        + "ChaosScenario.ignoreObjects")
                 .or(() -> findOutdatedField(before, now, unedited, fresh)
-                        .map(field ->
-                                field + " is as before the edit; a new resource with that spec has it differently"))
-                .or(() -> findOutdatedValue(before, now, unedited, fresh));
+                        .map(field -> field + " is as before the edit; a new resource with that spec has it differently"
+                                + ADVICE + "ChaosScenario.ignoreField"))
+                .or(() -> findOutdatedValue(stage, before, now, unedited, fresh));
     }
 
     /** Other children may stay, such as a ConfigMap with a hash in its name, which a rollback needs. */
@@ -175,7 +185,8 @@ public final class SpecEdits {
     }
 
     /** After an external write, IDs and counters can differ from a fresh start. Then only the edited values count. */
-    private Optional<String> findOutdatedValue(Result before, Result now, Result unedited, List<Result> fresh) {
+    private Optional<String> findOutdatedValue(
+            Stage stage, Result before, Result now, Result unedited, List<Result> fresh) {
         boolean untouched = now.phase.work().calls().equals(before.phase.work().calls());
         SpecValues removed = SpecValues.onlyIn(start.spec(resource), spec);
         SpecValues added = SpecValues.onlyIn(spec, start.spec(resource));
@@ -183,15 +194,31 @@ public final class SpecEdits {
                 .filter(value -> before.external.has(value) && unedited.external.has(value))
                 .filter(value -> fresh.stream().noneMatch(run -> run.external.has(value)))
                 .filter(value -> untouched || removed.occurIn(value))
-                .map(value -> "an external system still has " + value);
+                .filter(value -> fresh.get(0).external.lacks(value) || isRemovedByCleanup(stage, value))
+                .map(value -> describe("still has", value));
         Stream<String> missing = fresh.get(0).external.made().stream()
                 .filter(value -> now.external.lacks(value) && !unedited.external.has(value))
                 .filter(value -> fresh.stream().allMatch(run -> run.external.has(value)))
                 .filter(value -> untouched
                         || (added.occurIn(value) && now.external.made().stream().noneMatch(added::occurIn)))
-                .map(value -> "an external system lacks " + value);
-        return Stream.concat(left, missing)
-                .findFirst()
-                .map(problem -> problem + ", unlike for a new resource with that spec");
+                .map(value -> describe("lacks", value));
+        return Stream.concat(left, missing).findFirst();
+    }
+
+    /** A thing that the spec no longer names may stay if it would also outlive the resource, as a shared parent does. */
+    private boolean isRemovedByCleanup(Stage stage, ExternalValue value) {
+        return stage.scenario
+                .inAnotherRun(other -> {
+                    other.playUntil(start);
+                    other.leaveScenario();
+                    other.delete(other.history.resources(), "Background");
+                    return ExternalView.ofReads(other).lacks(value);
+                })
+                .orElse(false);
+    }
+
+    private static String describe(String verb, ExternalValue value) {
+        return "an external system " + verb + " " + value + ", unlike for a new resource with that spec" + ADVICE
+                + value.formatExclusion();
     }
 }

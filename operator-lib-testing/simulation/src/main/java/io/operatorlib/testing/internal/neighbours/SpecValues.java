@@ -35,14 +35,22 @@ record SpecValues(Set<String> texts) {
                 : Stream.of(element.getAsString());
     }
 
-    /** Whether one of them is a whole word of an external value, of its path, or of the name of its read. */
+    /** Whether one of them is an external value, or a word of it, of its path or of the name of its read. */
     boolean occurIn(ExternalValue value) {
-        String all = value.source() + " " + value.path() + " " + value.text();
+        return texts.contains(value.text()) || !findWordsIn(value).isEmpty();
+    }
+
+    Set<String> findWordsIn(ExternalValue value) {
+        return findWordsIn(value.source() + " " + value.path() + " " + value.text());
+    }
+
+    /** Numbers are left out, because IDs and times contain numbers too. */
+    Set<String> findWordsIn(String line) {
         return texts.stream()
-                .anyMatch(text -> text.matches("-?[\\d.]+")
-                        ? text.equals(value.text()) // IDs and times contain numbers, too
-                        : Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(text) + "(?!\\p{Alnum})")
-                                .matcher(all)
-                                .find());
+                .filter(text -> !text.matches("-?[\\d.]+|true|false"))
+                .filter(text -> Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(text) + "(?!\\p{Alnum})")
+                        .matcher(line)
+                        .find())
+                .collect(Collectors.toSet());
     }
 }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import testsupport.Slow;
 
-// region site-chaos-test
 @Slow
+// region site-chaos-test
 class SiteChaosTest {
     private static final String FILES = "/api/v1/namespaces/default/configmaps/pages";
     private static final String HOST = "www.example.com";

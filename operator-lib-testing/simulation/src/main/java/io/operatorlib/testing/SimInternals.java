@@ -76,6 +76,11 @@ public final class SimInternals {
             return sim.kernel.external();
         }
 
+        /** Whether a run belongs to {@code Checks}. Other tests keep the simulation that they were written for. */
+        public static boolean isUnderChecks(SimCluster cluster) {
+            return external(cluster.sim).followsCalls();
+        }
+
         /** The stages of the run. */
         public static Stages stages(Sim sim) {
             return sim.kernel.stages();

@@ -1,8 +1,10 @@
 package io.operatorlib.testing.cluster;
 
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.operatorlib.testing.Program;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.cluster.controllers.AllWorkloads;
 import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import java.util.function.Predicate;
 
@@ -16,7 +18,7 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>Chaos tests do not compare the objects that the stand-ins create. Pods do not wait for their claims, Secrets or
- * ConfigMaps. Do not use them beside a simulated kubelet.
+ * ConfigMaps. Do not use them beside a simulated kubelet. Under {@code Checks}, a DaemonSet gets one pod too.
  */
 public final class SimulatedWorkloads {
     private SimulatedWorkloads() {}
@@ -33,7 +35,8 @@ public final class SimulatedWorkloads {
      */
     public static void addTo(SimCluster cluster, Predicate<V1PodSpec> fails) {
         cluster.collectGarbage();
-        SimInternals.workloads(
-                cluster, ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails));
+        Program all = ports -> AllWorkloads.start(ports.kubeApi(), ports.scheduler(), fails);
+        Program withoutDaemonSets = ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails);
+        SimInternals.workloads(cluster, SimInternals.Unstable.isUnderChecks(cluster) ? all : withoutDaemonSets);
     }
 }

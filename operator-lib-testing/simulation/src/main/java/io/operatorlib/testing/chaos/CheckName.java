@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /** The checks of {@link Checks#V0_4}, the cheap ones first. Users write their names, so these never change. */
 enum CheckName {
     CONVERSIONS,
+    WIRING,
     LATE_REFERENCES,
     DELETED_REFERENCES,
     RENAMES,

@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.internal.neighbours.ChangedVariables;
 import io.operatorlib.testing.internal.neighbours.Deletions;
 import io.operatorlib.testing.internal.neighbours.ExternalDrift;
 import io.operatorlib.testing.internal.neighbours.ExternalNames;
@@ -12,6 +13,7 @@ import io.operatorlib.testing.internal.neighbours.References;
 import io.operatorlib.testing.internal.neighbours.SpecEdits;
 import io.operatorlib.testing.internal.neighbours.Survey;
 import io.operatorlib.testing.internal.neighbours.Trial;
+import io.operatorlib.testing.internal.neighbours.Wiring;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -57,6 +59,7 @@ final class CheckSuite<W> {
         int edits = scenario.editNames().size();
         return switch (name) {
             case CONVERSIONS -> prepareConversions();
+            case WIRING -> prepareTrials(name, Wiring::trials, "the operator makes no workload");
             case LATE_REFERENCES -> prepareTrials(name, References::late, NO_REFERENCE);
             case DELETED_REFERENCES ->
                 prepareTrials(name, References::deletedFirst, NO_REFERENCE + " in a resource's namespace");
@@ -78,7 +81,12 @@ final class CheckSuite<W> {
                                 : new Omitted(NO_FRESH_START);
             case EDITED_REFERENCES -> prepareReferenceEdits();
             case EARLY_DELETIONS -> prepareTrials(name, Deletions::early, "no resource has a finalizer");
-            case USER_ACTIONS -> report(() -> chaos.userActions(scenario));
+            case USER_ACTIONS ->
+                report(() -> chaos.trials(
+                                scenario,
+                                TrialSet.ofUserActions()
+                                        .plus(UserAction.VARIABLE_CHANGED, ChangedVariables::ofReferences))
+                        .play());
             case OUTAGES ->
                 prepareTrials(
                         name,

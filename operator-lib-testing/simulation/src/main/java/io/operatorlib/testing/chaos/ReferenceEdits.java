@@ -6,9 +6,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.neighbours.Dependencies;
 import io.operatorlib.testing.internal.neighbours.SimilarValues;
 import io.operatorlib.testing.internal.neighbours.Survey;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 
 /**
@@ -34,11 +32,7 @@ final class ReferenceEdits<W> {
             for (String key : data.keySet().stream().limit(MOST_KEYS).toList()) {
                 String edit = "the key " + key + " of " + kind + " " + Json.key(reference.object()) + " is edited";
                 var changed = new JsonObject();
-                changed.addProperty(
-                        key,
-                        kind.equals("Secret")
-                                ? changeEncoded(Json.text(data, key))
-                                : SimilarValues.change(Json.text(data, key)));
+                changed.addProperty(key, SimilarValues.changeData(reference.object(), key));
                 scenario = scenario.patch(
                         edit,
                         reference.path(),
@@ -51,11 +45,6 @@ final class ReferenceEdits<W> {
             }
         }
         this.life = new WholeLife<>(scenario, survey);
-    }
-
-    private static String changeEncoded(String base64) {
-        String text = new String(Base64.getDecoder().decode(base64), StandardCharsets.ISO_8859_1);
-        return Base64.getEncoder().encodeToString(SimilarValues.change(text).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** A schedule for each edit with which the resources work. */

@@ -81,6 +81,10 @@ public final class ExternalSystems {
         followsCalls = true;
     }
 
+    public boolean followsCalls() {
+        return followsCalls;
+    }
+
     /** Makes a read of the operator, and records it. */
     public <R> R read(String what, Supplier<R> body) {
         R answer;

@@ -126,13 +126,16 @@ public final class ClusterControllers {
 
     /** The same, but some pods are reported as failing. */
     public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler, Predicate<V1PodSpec> fails) {
+        return createWorkloads(fails).start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler));
+    }
+
+    static Operator createWorkloads(Predicate<V1PodSpec> fails) {
         return Operator.named("kube-controller-manager")
                 .controller(ReplicaSets.controller().workers(1))
                 .controller(new Deployments().controller().workers(1))
                 .controller(new StatefulSets().controller().workers(1))
                 .controller(new Jobs().controller().workers(1))
-                .controller(PretendedPods.controller(fails).workers(1))
-                .start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler));
+                .controller(PretendedPods.controller(fails).workers(1));
     }
 
     /** Stops all of them, in that time at the most. */

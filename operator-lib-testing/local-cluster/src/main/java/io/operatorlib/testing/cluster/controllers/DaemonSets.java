@@ -36,13 +36,23 @@ final class DaemonSets {
                 .reconcile(this::reconcile);
     }
 
+    /** For a simulation, which has no nodes: each DaemonSet gets one pod, which is on no node. */
+    Controller<V1DaemonSetSpec, V1DaemonSetStatus> controllerWithoutNodes() {
+        Kind<V1DaemonSetSpec, V1DaemonSetStatus> kind = Kind.builtIn(V1DaemonSet.class);
+        return Controller.of(kind).owns(V1Pod.class).reconcile(seen -> placePods(seen, List.of("")));
+    }
+
     Plan<V1DaemonSetStatus> reconcile(Observed<V1DaemonSetSpec, V1DaemonSetStatus> seen) {
-        String hash = hash(seen.spec());
-        List<V1Pod> pods = seen.owned(V1Pod.class);
         List<String> nodes = seen.watched(V1Node.class).stream()
                 .filter(node -> isSelected(seen.spec(), node))
                 .map(node -> node.getMetadata().getName())
                 .toList();
+        return placePods(seen, nodes);
+    }
+
+    private Plan<V1DaemonSetStatus> placePods(Observed<V1DaemonSetSpec, V1DaemonSetStatus> seen, List<String> nodes) {
+        String hash = hash(seen.spec());
+        List<V1Pod> pods = seen.owned(V1Pod.class);
         var plan = Plan.of(status(seen, pods, nodes, hash));
         if (seen.deleting()) {
             return plan;
@@ -104,7 +114,7 @@ final class DaemonSets {
                         .annotations(meta.getAnnotations()))
                 .spec(codec.decode(
                                 io.kubernetes.client.openapi.models.V1PodSpec.class, codec.encode(template.getSpec()))
-                        .nodeName(node));
+                        .nodeName(node.isEmpty() ? null : node));
     }
 
     private V1DaemonSetStatus status(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A user edits a setting that pods get as an environment variable. A container reads its variables only at its start, so the
@@ -44,6 +45,43 @@ public final class ChangedVariables {
         return trials;
     }
 
+    /** One run for each referenced ConfigMap or Secret from which a pod has variables. */
+    public static List<Trial> ofReferences(Survey survey) {
+        return survey.dependencies().references().stream()
+                .filter(one ->
+                        !survey.phases().get(0).pods().isEmpty() && one.object().has("data"))
+                .map(one -> new Trial(
+                        "a variable in " + one.id() + " is edited while pods run", stage -> editReference(stage, one)))
+                .toList();
+    }
+
+    private static void editReference(Stage stage, Dependencies.Reference reference) {
+        stage.setUp();
+        stage.leaveScenario();
+        Phase before = Phase.of(stage);
+        JsonObject data = Json.object(reference.object(), "data");
+        for (String key : data.keySet()) {
+            JsonObject edited = data.deepCopy();
+            edited.addProperty(key, SimilarValues.changeData(reference.object(), key));
+            var source = new Source(reference.id(), data, edited);
+            if (listPods(stage, before).stream()
+                            .anyMatch(
+                                    pod -> describeOutdated(stage, pod, source).isPresent())
+                    && !edited.equals(data)
+                    && stage.api.patch(reference.id(), "", Json.with(new JsonObject(), "data", edited))) {
+                awaitRestarts(stage, before, listPods(stage, before), now -> List.of(source));
+                return;
+            }
+        }
+        stage.impossible("no pod has a variable from " + reference.id() + " that can be edited");
+    }
+
+    private static List<JsonObject> listPods(Stage stage, Phase phase) {
+        return phase.pods().stream()
+                .map(id -> stage.history.get(id).orElseThrow())
+                .toList();
+    }
+
     private static List<Source> findChanged(Phase before, Phase after) {
         return before.children().entrySet().stream()
                 .filter(child ->
@@ -59,14 +97,17 @@ public final class ChangedVariables {
     private static void play(Stage stage, Phase start, String edit) {
         stage.playUntil(start);
         Phase before = Phase.of(stage);
-        List<JsonObject> pods = before.pods().stream()
-                .map(id -> stage.history.get(id).orElseThrow())
-                .toList();
+        List<JsonObject> pods = listPods(stage, before);
         stage.scenario.edit(edit);
         stage.scenario.converge();
+        awaitRestarts(stage, before, pods, now -> findChanged(before, now));
+    }
+
+    private static void awaitRestarts(
+            Stage stage, Phase before, List<JsonObject> pods, Function<Phase, List<Source>> changed) {
         stage.awaitNoProblem(() -> {
             Phase now = Phase.of(stage);
-            Optional<String> outdated = findChanged(before, now).stream()
+            Optional<String> outdated = changed.apply(now).stream()
                     .flatMap(source -> pods.stream().flatMap(pod -> describeOutdated(stage, pod, source).stream()))
                     .findFirst();
             Optional<Phase.Report> report =

@@ -65,6 +65,13 @@ public final class OffAndOn {
             return;
         }
         stage.awaitRest(Stage.SETTLED);
+        if (stage.scenario.wholeLife().isPresent()) {
+            stage.requireNo(Phase.of(stage)
+                    .findNewReports(first)
+                    .filter(report -> report.reason().equals("WatchFailed"))
+                    .findFirst()
+                    .map(report -> "a function of the controller throws when " + change.description() + ": " + report));
+        }
         Optional<Phase> fresh = stage.scenario.inAnotherRun(other -> {
             other.startFresh(start, resource, change.spec());
             return Phase.of(other);

@@ -5,6 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -17,11 +19,21 @@ public final class SimilarValues {
     private SimilarValues() {}
 
     /** Replaces the last digit, or else the last letter, by its neighbour: {@code 10Gi} becomes {@code 11Gi}. */
-    public static String change(String text) {
+    private static String change(String text) {
         return (LAST_DIGIT.matcher(text).find() ? LAST_DIGIT : LAST_LETTER)
                 .matcher(text)
                 .replaceFirst(last ->
                         String.valueOf((char) (last.group().charAt(0) + ("9zZ".contains(last.group()) ? -1 : 1))));
+    }
+
+    /** The same for the value of a key of a ConfigMap or a Secret. */
+    public static String changeData(JsonObject object, String key) {
+        String stored = Json.text(object, "data", key);
+        if (!Json.text(object, "kind").equals("Secret")) {
+            return change(stored);
+        }
+        String text = new String(Base64.getDecoder().decode(stored), StandardCharsets.ISO_8859_1);
+        return Base64.getEncoder().encodeToString(change(text).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Copies of a value, each with one text or number changed or one list emptied, by the path of that field. */

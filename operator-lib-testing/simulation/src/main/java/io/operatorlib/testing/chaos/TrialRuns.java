@@ -73,6 +73,12 @@ final class TrialRuns<W> {
     }
 
     ChaosReport play() {
+        ChaosReport sample = playSample(every);
+        // a sample can have only trials that turn out to be impossible
+        return sample.seeds() == 0 && every > 1 && scenario.wholeLife().isPresent() ? playSample(1) : sample;
+    }
+
+    private ChaosReport playSample(int stride) {
         var clock = new RealScheduler();
         long began = clock.nanoTime();
         var missing = new ArrayList<String>();
@@ -81,6 +87,7 @@ final class TrialRuns<W> {
                         .map(WholeLife::survey)
                         .filter(known -> set.whyUnfit().apply(known).isEmpty())
                         .orElseGet(this::survey),
+                stride,
                 missing);
         var results = new ConcurrentSkipListMap<Integer, Result>();
         Chaos.inParallel(planned.size(), i -> {
@@ -116,14 +123,14 @@ final class TrialRuns<W> {
                 injected,
                 times,
                 String.join("\n", rows)
-                        + ChaosReport.formatNotChecked(notChecked(results.values(), missing, times.keySet())),
+                        + ChaosReport.formatNotChecked(notChecked(results.values(), missing, times.keySet(), stride)),
                 missing,
                 simulated.stream().min(Comparator.naturalOrder()).orElse(Duration.ZERO),
                 simulated.stream().reduce(Duration.ZERO, Duration::plus),
                 Duration.ofNanos(clock.nanoTime() - began));
     }
 
-    private Set<String> notChecked(Collection<Result> results, List<String> missing, Set<String> played) {
+    private Set<String> notChecked(Collection<Result> results, List<String> missing, Set<String> played, int stride) {
         var subjects = new LinkedHashSet<String>();
         results.forEach(result -> subjects.addAll(result.notChecked()));
         long reported =
@@ -140,8 +147,8 @@ final class TrialRuns<W> {
                             .map(kind -> played.contains(kind) ? kind + " in part" : kind)
                             .toList());
         }
-        if (every > 1) {
-            subjects.add("the runs outside the sample of 1 in " + every);
+        if (stride > 1) {
+            subjects.add("the runs outside the sample of 1 in " + stride);
         }
         subjects.addAll(Check.notChecked(scenario));
         return subjects;
@@ -167,7 +174,7 @@ final class TrialRuns<W> {
         return found.get(0);
     }
 
-    private List<Planned> plan(Survey survey, List<String> missing) {
+    private List<Planned> plan(Survey survey, int stride, List<String> missing) {
         var all = new ArrayList<Planned>();
         for (TrialSet.Source source : set.sources()) {
             List<Trial> trials = source.trials().apply(survey);
@@ -183,7 +190,7 @@ final class TrialRuns<W> {
         var replayed = all.stream()
                 .filter(one -> Chaos.replayedSeed(name(one)).equals(Optional.of((long) one.number())))
                 .toList();
-        all.removeIf(one -> (one.number() - 1) % every != 0);
+        all.removeIf(one -> (one.number() - 1) % stride != 0);
         return replayed.isEmpty() ? all : replayed;
     }
 

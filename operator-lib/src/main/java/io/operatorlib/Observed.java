@@ -5,6 +5,7 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.operatorlib.internal.cache.Children;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
@@ -52,14 +53,14 @@ public final class Observed<S, T> {
     private final Outcome lastOutcome;
     private final Instant now;
     private final long nonce;
-    private final Defaults defaults;
+    private final Rules rules;
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
 
     private Observed(Builder<S, T> builder) {
         this.kind = builder.kind;
         this.stored = builder.resource;
-        this.resource = withoutOwnAnnotations(stored);
+        this.resource = withoutOwnAnnotations(stored, builder.rules);
         this.unknown = List.copyOf(builder.unknown);
         this.lookedUp = List.copyOf(builder.lookedUp);
         this.owned = Map.copyOf(builder.owned);
@@ -70,7 +71,7 @@ public final class Observed<S, T> {
         this.lastOutcome = builder.lastOutcome;
         this.now = builder.now;
         this.nonce = builder.nonce;
-        this.defaults = builder.defaults;
+        this.rules = builder.rules;
         this.restMissing = builder.restMissing;
     }
 
@@ -171,9 +172,9 @@ public final class Observed<S, T> {
         return builder.lastOutcome(lastOutcome).now(now).nonce(nonce).build();
     }
 
-    private static <S, T> Resource<S, T> withoutOwnAnnotations(Resource<S, T> resource) {
+    private static <S, T> Resource<S, T> withoutOwnAnnotations(Resource<S, T> resource, Rules rules) {
         Meta meta = resource.meta();
-        var foreign = Maps.filterKeys(meta.annotations(), name -> !OwnAnnotations.isHidden(name));
+        var foreign = Maps.filterKeys(meta.annotations(), name -> !OwnAnnotations.isHidden(name, rules));
         return foreign.size() == meta.annotations().size()
                 ? resource
                 : withMeta(resource, foreign, meta.deletionTimestamp());
@@ -386,8 +387,8 @@ public final class Observed<S, T> {
     }
 
     /** The rules by which the plan for this observation is carried out. */
-    Defaults defaults() {
-        return defaults;
+    Rules rules() {
+        return rules;
     }
 
     /** Builds an observation. */
@@ -405,7 +406,7 @@ public final class Observed<S, T> {
         private Outcome lastOutcome = new Outcome.None();
         private Instant now = Instant.EPOCH;
         private long nonce;
-        private Defaults defaults = Defaults.V0_2;
+        private Rules rules = Rules.of(Rules.UNSELECTED);
 
         private Builder(Kind<S, T> kind, Resource<S, T> resource, boolean restMissing) {
             this.kind = kind;
@@ -524,7 +525,7 @@ public final class Observed<S, T> {
          * @hidden
          */
         public Builder<S, T> defaults(Defaults rules) {
-            defaults = rules;
+            this.rules = Rules.of(rules);
             return this;
         }
 

@@ -7,7 +7,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.RealScheduler;
-import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.dryrun.DryRun;
@@ -61,7 +61,7 @@ public final class Operator {
      */
     public static Operator named(String name) {
         Names.requirePrintable("an operator", name);
-        FormerBehavior.select(System.getenv()); // reports a typo before anything is written or printed
+        Rules.ofProcess(); // reports a typo before anything is written or printed
         return new Operator(ImmutableOperatorParts.of(name));
     }
 
@@ -73,8 +73,8 @@ public final class Operator {
      * @throws IllegalArgumentException if a controller lacks something that these rules need. The message says what to add
      */
     public Operator defaults(Defaults defaults) {
-        DeclaredFunctions.check(parts.controllers(), defaults);
-        return new Operator(parts.withDefaults(defaults));
+        DeclaredFunctions.check(parts.controllers(), Rules.of(defaults));
+        return new Operator(parts.withRules(Rules.of(defaults)));
     }
 
     /** Adds a CRD, which is registered at startup, before any controller starts. */
@@ -97,7 +97,7 @@ public final class Operator {
      */
     public Operator controller(Controller<?, ?> controller) {
         List<Controller<?, ?>> all = plus(parts.controllers(), controller);
-        DeclaredFunctions.check(all, parts.defaults());
+        DeclaredFunctions.check(all, parts.rules());
         return new Operator(parts.withControllers(all));
     }
 

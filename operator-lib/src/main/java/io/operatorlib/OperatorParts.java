@@ -9,6 +9,7 @@ import io.operatorlib.internal.ServedOperator;
 import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RbacManifests;
 import io.operatorlib.internal.access.RequiredPermissions;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.CrdRegistration;
 import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.ElectedEngine;
@@ -24,6 +25,7 @@ import io.operatorlib.internal.install.OperatorDefinition;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
@@ -51,17 +53,17 @@ abstract class OperatorParts {
     abstract String name();
 
     @Value.Default
-    Defaults defaults() {
-        return Defaults.V0_2;
+    Rules rules() {
+        return Rules.of(Rules.UNSELECTED);
     }
 
     abstract List<Crd> addedCrds();
 
-    /** The CRDs with what the {@link #defaults} add to them. */
+    /** The CRDs with what the {@link #rules} add to them. */
     List<Crd> crds() {
-        return defaults() == Defaults.V0_2
-                ? addedCrds()
-                : addedCrds().stream().map(Crd::withDefaultRevision).toList();
+        return rules().numbersCrds()
+                ? addedCrds().stream().map(Crd::withDefaultRevision).toList()
+                : addedCrds();
     }
 
     @Value.Default
@@ -153,7 +155,7 @@ abstract class OperatorParts {
                 || conversion().filter(server -> server.namespace().isEmpty()).isPresent();
         String note = "# The operator is taken to run in the namespace " + PodEnvironment.namespace()
                 + ". For another one, set POD_NAMESPACE and print the roles again.\n";
-        return (assumed ? note : "") + new RbacManifests(permissions(), name(), namespaces()).yaml();
+        return (assumed ? note : "") + new RbacManifests(permissions(), name(), namespaces(), rules()).yaml();
     }
 
     private Optional<ConversionServer> placedServer() {
@@ -247,6 +249,9 @@ abstract class OperatorParts {
             @Nullable LeaderElection by,
             OperatorEnvironment environment,
             CrdRegistration.Preparation preparation) {
+        rules().findOverride()
+                .ifPresent(problem -> Loggers.get(Operator.class)
+                        .warn("the rules are overridden operator={} problem=\"{}\"", name(), problem));
         metrics().forEach(binder -> binder.bindTo(environment.meterRegistry()));
         var scope = new MigrationScope(
                 controllers(),
@@ -327,7 +332,7 @@ abstract class OperatorParts {
                 by,
                 local,
                 flags,
-                defaults(),
+                rules(),
                 Observed::withoutDeletion);
     }
 }

@@ -214,7 +214,7 @@ public final class Rollout {
 
     /** @param awaited whether all later steps wait for the rollout */
     <T> Plan<T> addTo(Plan<T> plan, boolean awaited) {
-        if (!awaited && seen.defaults() == Defaults.V0_2) {
+        if (!awaited && seen.rules().infersFromPlans()) {
             return addSteps(plan);
         }
         Plan<T> own = addSteps(Plan.withoutStatus());
@@ -240,7 +240,7 @@ public final class Rollout {
         boolean keepsReplicas = autoscaled
                 || (replicas(desired).isEmpty()
                         && live.flatMap(Rollout::replicas).orElse(1) > 1
-                        && !FormerBehavior.OMITTED_REPLICAS_ARE_RESET.isSelected());
+                        && !seen.rules().keeps(FormerBehavior.OMITTED_REPLICAS_ARE_RESET));
         return keepsReplicas || replaceable
                 ? plan.then(new Step.ApplyWorkload(desired(), keepsReplicas, replaceable))
                 : plan.apply(desired());

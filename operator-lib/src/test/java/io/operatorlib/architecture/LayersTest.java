@@ -14,7 +14,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.operatorlib.Defaults;
 import io.operatorlib.KubeApis;
+import io.operatorlib.internal.compat.Rules;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -123,6 +125,19 @@ class LayersTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.operatorlib.internal.engine..", "io.operatorlib.internal.http..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheRulesKnowTheConstantsOfDefaults() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Rules.class, Defaults.class)
+                .should()
+                .accessFieldWhere(describe(
+                        "it is a constant of Defaults",
+                        access -> access.getTargetOwner().isEquivalentTo(Defaults.class)))
+                .because("a further constant must get its whole meaning in Rules")
                 .check(CLASSES);
     }
 

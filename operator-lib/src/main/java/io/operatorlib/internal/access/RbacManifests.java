@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -39,11 +40,13 @@ public final class RbacManifests {
     private final RequiredPermissions permissions;
     private final String name;
     private final List<String> namespaces;
+    private final Rules rules;
 
-    public RbacManifests(RequiredPermissions permissions, String name, List<String> namespaces) {
+    public RbacManifests(RequiredPermissions permissions, String name, List<String> namespaces, Rules rules) {
         this.permissions = permissions;
         this.name = name;
         this.namespaces = List.copyOf(namespaces);
+        this.rules = rules;
     }
 
     /** The roles, one document each. */
@@ -60,7 +63,7 @@ public final class RbacManifests {
         String comment = plans ? adviceOnRoles(permissions.of(needs)) : needs[0] == Need.MIGRATION ? MIGRATION : "";
         var needed = groupByPlace(permissions.of(needs));
         var optional = groupByPlace(permissions.formerlyPrinted(namespaces).of(needs));
-        if (namespaces.isEmpty() && !plans && FormerBehavior.CLUSTER_ROLES_REPLACE_ROLES.isSelected()) {
+        if (namespaces.isEmpty() && !plans && rules.keeps(FormerBehavior.CLUSTER_ROLES_REPLACE_ROLES)) {
             List<RequiredPermission> everywhere = optional.removeAll("");
             needed.values().removeIf(each -> everywhere.stream().anyMatch(each::allowsTheSameAs));
             needed.putAll("", everywhere);

@@ -59,17 +59,12 @@ public enum FormerBehavior {
         this.release = release;
     }
 
-    /** Tells whether this process has the former behavior. */
-    public boolean isSelected() {
-        return System.getenv(VARIABLE) != null && select(System.getenv()).contains(this);
-    }
-
     /**
      * The former behaviors that an environment selects.
      *
      * @throws IllegalArgumentException if the variable names no release, because a typo must not select the other meaning
      */
-    public static Set<FormerBehavior> select(Map<String, String> environment) {
+    static Set<FormerBehavior> select(Map<String, String> environment) {
         String value = environment.getOrDefault(VARIABLE, "").strip();
         var selected = EnumSet.noneOf(FormerBehavior.class);
         for (String name : value.split(",", -1)) {

@@ -40,7 +40,7 @@ final class ControllerState<S, T> {
                 context.visible(KindRef.of(controller.kind())),
                 context.client,
                 context.scheduler,
-                context.settings.defaults());
+                context.settings.rules());
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,

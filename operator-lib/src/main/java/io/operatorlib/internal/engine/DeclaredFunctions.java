@@ -1,10 +1,10 @@
 package io.operatorlib.internal.engine;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
@@ -68,14 +68,14 @@ public record DeclaredFunctions<S, T>(
     }
 
     /** Throws {@link IllegalArgumentException} if a controller lacks something for which there can be no default. */
-    public static void check(List<Controller<?, ?>> controllers, Defaults defaults) {
+    public static void check(List<Controller<?, ?>> controllers, Rules rules) {
         var unnamed = new HashSet<String>();
         var finalizers = new HashSet<String>();
         for (Controller<?, ?> controller : controllers) {
             DeclaredFunctions<?, ?> functions = of(controller);
-            functions.checkComplete(controller, defaults);
+            functions.checkComplete(controller, rules);
             String kind = ChildRecord.identify(KindRef.of(controller.kind()), "");
-            if (defaults != Defaults.V0_2
+            if (rules.requiresControllerNames()
                     && functions.name.isEmpty()
                     && !(functions.reconciler instanceof ImperativeReconciler)
                     && !unnamed.add(kind)) {
@@ -92,7 +92,7 @@ public record DeclaredFunctions<S, T>(
         }
     }
 
-    private void checkComplete(Controller<?, ?> controller, Defaults defaults) {
+    private void checkComplete(Controller<?, ?> controller, Rules rules) {
         String subject = "the controller of " + controller.kind();
         if (reconciler == null) {
             throw new IllegalArgumentException(subject + " has no reconciler: add .reconcile(...)");
@@ -105,7 +105,7 @@ public record DeclaredFunctions<S, T>(
             return;
         }
         for (String finalizer : controller.finalizers()) {
-            if (!hasCleanup(finalizer) && (defaults != Defaults.V0_2 || !cleanups.isEmpty())) {
+            if (!hasCleanup(finalizer) && (!rules.infersFromPlans() || !cleanups.isEmpty())) {
                 throw new IllegalArgumentException(
                         subject + " has a finalizer without a cleanup: replace .finalizer(...) with .cleanup(\""
                                 + finalizer + "\", function)");

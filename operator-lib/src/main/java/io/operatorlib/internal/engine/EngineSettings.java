@@ -1,11 +1,11 @@
 package io.operatorlib.internal.engine;
 
 import com.google.common.collect.Sets;
-import io.operatorlib.Defaults;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.fields.Adoption;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.kube.KindRef;
@@ -44,7 +44,7 @@ public record EngineSettings(
         @Nullable LeaderElection election,
         boolean local,
         Map<KindRef, Set<Flag>> flags,
-        Defaults defaults,
+        Rules rules,
         BeforeDeletion beforeDeletion) {
     /** The options of a kind that cannot conflict with others: see {@link io.operatorlib.ControllerOptions}. */
     public enum Flag {
@@ -105,7 +105,7 @@ public record EngineSettings(
                 election,
                 local,
                 flags,
-                defaults,
+                rules,
                 beforeDeletion);
     }
 

@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -106,7 +105,8 @@ final class KeyReconciler<S, T> {
                 state.pendingWrites,
                 state.repeatedWrites,
                 context.managers,
-                context.applier(controller));
+                context.applier(controller),
+                context.settings.rules());
         this.preserved = new PreservedValues(writer);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
         var form = new StatusForm(kind, context.settings.has(kind, EngineSettings.Flag.PLAIN_STATUS));
@@ -128,16 +128,15 @@ final class KeyReconciler<S, T> {
             Writer writer,
             VerifiedApplies verified,
             ActionListener listener) {
-        Defaults defaults = context.settings.defaults();
-        boolean infers = defaults == Defaults.V0_2;
+        boolean infers = context.settings.rules().infersFromPlans();
         boolean explicit = context.settings.has(controller.kind(), EngineSettings.Flag.EXPLICIT_REMOVAL);
-        var memory = new Memory(controller.kind(), form, writer, defaults);
+        var memory = new Memory(controller.kind(), form, writer);
         var cleanups = DeclaredFunctions.of(controller).cleanups();
         var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory, !cleanups.isEmpty());
         return new PlanExecutor<>(
                 controller,
                 cleanups,
-                new StepRunner<>(controller, context.codec, objects, verified, context.scheduler, defaults),
+                new StepRunner<>(controller, context.codec, objects, verified, context.scheduler),
                 listener,
                 context.scheduler,
                 infers
@@ -225,14 +224,14 @@ final class KeyReconciler<S, T> {
 
     private Gaps gaps(ResourceKey key) {
         boolean local = !key.namespace().isEmpty() && context.settings.has(kind, EngineSettings.Flag.WITHIN_NAMESPACE);
-        boolean ignoresOthers = local || FormerBehavior.SKIPPED_NAMESPACES_LOOK_EMPTY.isSelected();
+        boolean ignoresOthers = local || context.settings.rules().keeps(FormerBehavior.SKIPPED_NAMESPACES_LOOK_EMPTY);
         return state.observer.gaps(key, () -> ignoresOthers ? List.of() : context.readiness.heldBack());
     }
 
     private void completeObservation(ReconcileAttempt attempt, Observed.Builder<S, T> seen) {
         workloads.addTo(seen, attempt::repeatAfter);
         if (executor.runsAsStated(() -> seen.build().deleting())) {
-            seen.defaults(Defaults.V0_3);
+            seen.defaults(context.settings.rules().forStatedPlans());
         }
     }
 

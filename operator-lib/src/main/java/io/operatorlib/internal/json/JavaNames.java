@@ -1,6 +1,7 @@
 package io.operatorlib.internal.json;
 
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.Collection;
@@ -36,6 +37,6 @@ public record JavaNames(boolean all, Set<AnnotatedElement> selected) {
     }
 
     public boolean include(AnnotatedElement element) {
-        return all || selected.contains(element) || FormerBehavior.JAVA_NAMES_ARE_WRITTEN.isSelected();
+        return all || selected.contains(element) || Rules.ofProcess().keeps(FormerBehavior.JAVA_NAMES_ARE_WRITTEN);
     }
 }

@@ -16,6 +16,7 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import io.operatorlib.crd.Default;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.RecordShape.Component;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -123,7 +124,7 @@ final class RecordAdapters implements TypeAdapterFactory {
 
         /** Selecting the former behavior reverses which name counts, and must not bring back an outdated value. */
         void checkOverridden(JsonReader in, Object other) {
-            if (FormerBehavior.JAVA_NAMES_ARE_WRITTEN.isSelected() && !isDefault(other)) {
+            if (Rules.ofProcess().keeps(FormerBehavior.JAVA_NAMES_ARE_WRITTEN) && !isDefault(other)) {
                 throw new CodecException(
                         in.getPreviousPath() + "." + component.name(),
                         "has another value as " + String.join(" or ", component.otherNames()) + ": remove one of them");

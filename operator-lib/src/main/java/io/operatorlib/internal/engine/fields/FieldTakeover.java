@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param updater the manager of the operator's creates and patches
  * @param whole whether the desired object describes the whole object, and not some fields of an object of others
  */
-public record FieldTakeover(JsonObject desired, String applier, String updater, boolean whole) {
+public record FieldTakeover(JsonObject desired, String applier, String updater, boolean whole, Rules rules) {
     /** The annotation of a Secret that lists its generated keys. */
     public static final String GENERATED_KEYS = "operatorlib.io/generated-keys";
 
@@ -66,7 +67,7 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
         for (JsonObject other : ManagedFields.entries(live)) {
             if (ManagedFields.is(other, updater, "Update")
                     && sameVersion(other)
-                    && !FormerBehavior.APPLY_KEEPS_OTHER_WRITES.isSelected()) {
+                    && !rules.keeps(FormerBehavior.APPLY_KEEPS_OTHER_WRITES)) {
                 JsonObject updated = ManagedFields.fields(other);
                 JsonObject left = secretValues(updated);
                 JsonObject removable = updated.deepCopy();
@@ -94,7 +95,7 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
     private JsonObject secretValues(JsonObject fields) {
         JsonObject values = isSecret() ? fields.deepCopy() : new JsonObject();
         values.remove("f:metadata");
-        if (FormerBehavior.APPLY_REMOVES_CREATED_KEYS.isSelected()) {
+        if (rules.keeps(FormerBehavior.APPLY_REMOVES_CREATED_KEYS)) {
             values.remove("f:data");
         }
         return values;

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -22,10 +23,10 @@ public final class OwnAnnotations {
     private OwnAnnotations() {}
 
     /** Tells whether an annotation is hidden from the reconciler. */
-    public static boolean isHidden(String name) {
+    public static boolean isHidden(String name, Rules rules) {
         return (RememberedValues.isAnnotation(name)
                         && (!Remembered.isReconcilersAnnotation(name)
-                                || FormerBehavior.REMEMBERED_VALUES_ARE_HIDDEN.isSelected()))
+                                || rules.keeps(FormerBehavior.REMEMBERED_VALUES_ARE_HIDDEN)))
                 || name.equals(RememberedValues.RESTORED_INTO)
                 || name.equals(RememberedValues.KEEP)
                 || name.equals(RememberedValues.DISCARD)

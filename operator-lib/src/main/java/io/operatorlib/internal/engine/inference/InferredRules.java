@@ -52,7 +52,11 @@ final class InferredRules<S, T> implements PlanRules {
         this.evidence = new StepEvidence(objects, run.attempt(), run.from());
         this.cleanup = new Cleanup(objects.targets(), evidence, run.from(), steps, ordinary);
         this.rotations = new Rotations(objects, run.attempt(), run.from(), steps, this::isNewValue);
-        this.ledger = new StepLedger(run.from().gaps(), objects.targets(), objects.warnings());
+        this.ledger = new StepLedger(
+                run.from().gaps(),
+                objects.targets(),
+                objects.warnings(),
+                objects.writer().rules());
     }
 
     /** The library's own values state what it has observed of a child, so they depend on no step. */

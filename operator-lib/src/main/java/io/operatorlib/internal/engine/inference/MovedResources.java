@@ -35,7 +35,7 @@ final class MovedResources {
                 || memory.hasRestoredManagers(from)) {
             return;
         }
-        if (FormerBehavior.COPIES_START_AFRESH.isSelected()) {
+        if (run.objects().writer().rules().keeps(FormerBehavior.COPIES_START_AFRESH)) {
             memory.forget(run.attempt(), aboutChildren, from);
             throw new StaleObservationException("the plan was made with the values of another namespace");
         }

@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import io.operatorlib.Outcome;
 import io.operatorlib.Step;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -35,6 +36,7 @@ final class StepLedger {
     private final Gaps gaps;
     private final StepTargets targets;
     private final PlanWarnings warnings;
+    private final Rules rules;
     private final List<Entry> entries;
     private final int first;
     private int lastAction;
@@ -74,14 +76,15 @@ final class StepLedger {
         }
     }
 
-    StepLedger(Gaps gaps, StepTargets targets, PlanWarnings warnings) {
-        this(gaps, targets, warnings, new ArrayList<>());
+    StepLedger(Gaps gaps, StepTargets targets, PlanWarnings warnings, Rules rules) {
+        this(gaps, targets, warnings, rules, new ArrayList<>());
     }
 
-    private StepLedger(Gaps gaps, StepTargets targets, PlanWarnings warnings, List<Entry> entries) {
+    private StepLedger(Gaps gaps, StepTargets targets, PlanWarnings warnings, Rules rules, List<Entry> entries) {
         this.gaps = gaps;
         this.targets = targets;
         this.warnings = warnings;
+        this.rules = rules;
         this.entries = entries;
         this.first = entries.size();
         this.lastAction = first;
@@ -89,7 +92,7 @@ final class StepLedger {
 
     /** The ledger of an independent sequence that begins here. */
     StepLedger beginPart() {
-        return new StepLedger(gaps, targets, warnings, entries);
+        return new StepLedger(gaps, targets, warnings, rules, entries);
     }
 
     void add(String step, State state) {
@@ -150,7 +153,7 @@ final class StepLedger {
     }
 
     private Stream<Entry> neededToPrune(KindRef kind) {
-        boolean waitsForAll = !isBinding(kind) || FormerBehavior.PARTS_HOLD_EVERYTHING_BACK.isSelected();
+        boolean waitsForAll = !isBinding(kind) || rules.keeps(FormerBehavior.PARTS_HOLD_EVERYTHING_BACK);
         return neededToPrune(Pruner.losesData(kind)).filter(entry -> waitsForAll || lacksBinding(entry));
     }
 
@@ -210,7 +213,7 @@ final class StepLedger {
     private boolean lacksOnlyRefusedApplies(Entry entry) {
         State state = entry.state().get();
         return (state == State.REFUSED || state == State.NOT_SERVED)
-                && !FormerBehavior.PARTS_HOLD_EVERYTHING_BACK.isSelected()
+                && !rules.keeps(FormerBehavior.PARTS_HOLD_EVERYTHING_BACK)
                 && StepForms.flatten(entry.undone())
                         .allMatch(step -> (StepTargets.applied(step).isPresent()
                                         || step instanceof Step.Keep
@@ -232,7 +235,7 @@ final class StepLedger {
     /** The entries that can hold back pruning, a value or its action. */
     private Stream<Entry> entriesFrom(int index) {
         Stream<Entry> all = entries.stream().skip(index);
-        return FormerBehavior.PARTS_HOLD_NOTHING_BACK.isSelected() ? all.filter(StepLedger::isRunning) : all;
+        return rules.keeps(FormerBehavior.PARTS_HOLD_NOTHING_BACK) ? all.filter(StepLedger::isRunning) : all;
     }
 
     private void warnOfOpen(String problem, Stream<Entry> passed) {

@@ -78,7 +78,8 @@ record WaitingParts<S, T>(
         }
         if (Cleanup.hasRelease(plan.steps())
                 || !cleanup.exists()
-                || (FormerBehavior.LATER_STEPS_KEEP_THE_FINALIZER.isSelected() && cleanup.beginsBefore(step))) {
+                || (runner.objects().writer().rules().keeps(FormerBehavior.LATER_STEPS_KEEP_THE_FINALIZER)
+                        && cleanup.beginsBefore(step))) {
             return State.IN_DOUBT;
         }
         finalizers.notePassed(step, () -> false);

@@ -142,7 +142,11 @@ final class Applier {
     /** Makes the changes without which the apply would leave something behind, and returns the object after them. */
     private JsonObject prepare(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
         var takeover = new FieldTakeover(
-                desired.json(), writer.applier(), writer.managers().operator(), whole(desired, live, resource));
+                desired.json(),
+                writer.applier(),
+                writer.managers().operator(),
+                whole(desired, live, resource),
+                writer.rules());
         if (!takeover.mayBeNeeded(live) && replacement(desired, live).isEmpty()) {
             return live;
         }

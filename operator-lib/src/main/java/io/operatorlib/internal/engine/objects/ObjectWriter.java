@@ -70,7 +70,9 @@ public final class ObjectWriter {
         this.memory = memory;
         KindRef primary = KindRef.of(controller.kind());
         this.applier = new Applier(
-                writer, new Owners(primary, writer.managers(), writer.applier(), key -> mayExist(primary, key)));
+                writer,
+                new Owners(
+                        primary, writer.managers(), writer.applier(), key -> mayExist(primary, key), writer.rules()));
         this.warnings = new PlanWarnings(primary);
         this.targets = new StepTargets(controller, caches);
     }

@@ -1,8 +1,8 @@
 package io.operatorlib.internal.engine.observe;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 
 /**
  * Finds what an object has and its decoded form lacks: a status that does not fit its type, and {@link UnreadValues} of a spec.
- * With {@link Defaults#V0_2} both are only reported, because such programs have always been reconciled.
+ * With {@link io.operatorlib.Defaults#V0_2} both are only reported, because such programs have always been reconciled.
  */
 public final class IncompleteReads {
     private static final Logger LOG = Loggers.get(IncompleteReads.class);
@@ -28,9 +28,9 @@ public final class IncompleteReads {
     private final boolean strict;
     private final Set<Kind<?, ?>> logged = ConcurrentHashMap.newKeySet();
 
-    IncompleteReads(Codec codec, Defaults defaults) {
+    IncompleteReads(Codec codec, Rules rules) {
         this.codec = codec;
-        this.strict = defaults != Defaults.V0_2;
+        this.strict = rules.refusesIncompleteReads();
     }
 
     /**

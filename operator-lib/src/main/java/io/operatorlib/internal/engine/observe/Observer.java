@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.CustomObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Kind;
@@ -21,6 +20,7 @@ import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.caches.WatchSelector;
@@ -62,8 +62,8 @@ public final class Observer<S, T> {
             SelectedNamespaces namespaces,
             KubeClient client,
             Scheduler scheduler,
-            Defaults defaults) {
-        this.incompleteReads = new IncompleteReads(codec, defaults);
+            Rules rules) {
+        this.incompleteReads = new IncompleteReads(codec, rules);
         this.controller = controller;
         this.reader = new ObjectReader(codec);
         this.caches = caches;

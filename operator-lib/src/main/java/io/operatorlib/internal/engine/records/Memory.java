@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine.records;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
@@ -58,8 +57,8 @@ public final class Memory {
     private final Writer writer;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    public Memory(Kind<?, ?> kind, StatusForm form, Writer writer, Defaults defaults) {
-        this.writesUid = defaults != Defaults.V0_2;
+    public Memory(Kind<?, ?> kind, StatusForm form, Writer writer) {
+        this.writesUid = writer.rules().bindsRecordsToUid();
         this.kind = KindRef.of(kind);
         this.form = form;
         this.writer = writer;

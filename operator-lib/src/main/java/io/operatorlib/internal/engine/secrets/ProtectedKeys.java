@@ -127,7 +127,7 @@ public final class ProtectedKeys {
 
     /** Tells whether the first apply would take a key over. A Secret from an earlier release does not record its generated keys. */
     private boolean isTakenOver(ObjectRef target, JsonObject live, String key) {
-        return FormerBehavior.APPLY_REMOVES_CREATED_KEYS.isSelected()
+        return writer.rules().keeps(FormerBehavior.APPLY_REMOVES_CREATED_KEYS)
                 && ManagedFields.applied(live, writer.applier()).isEmpty()
                 && SecretDocument.generatedKeys(live).isEmpty()
                 && writer.find(target, Json.uid(live)).stream() // a cache lacks some managed fields

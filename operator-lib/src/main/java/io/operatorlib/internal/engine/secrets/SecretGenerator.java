@@ -4,13 +4,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -66,18 +66,17 @@ public final class SecretGenerator<S, T> {
     private final Writer writer;
     private final Supplier<RandomGenerator> random;
     private final List<WatchSelector> observed;
-    private final Defaults defaults;
+    private final Rules rules;
     private final SecretHolders holders;
     private final ProtectedKeys keys;
     private final EarlierVolumes volumes;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    public SecretGenerator(
-            Controller<S, T> controller, ObjectWriter objects, Supplier<RandomGenerator> random, Defaults defaults) {
+    public SecretGenerator(Controller<S, T> controller, ObjectWriter objects, Supplier<RandomGenerator> random) {
         this.objects = objects;
         this.caches = objects.caches();
         this.writer = objects.writer();
-        this.defaults = defaults;
+        this.rules = objects.writer().rules();
         this.holders = new SecretHolders(KindRef.of(controller.kind()), objects);
         this.random = random;
         this.observed = UnownedSecrets.selectors(controller);
@@ -170,7 +169,7 @@ public final class SecretGenerator<S, T> {
             return;
         }
         String doubt = "the volumes of " + workload.key().name() + " may need the values of " + former.get();
-        if (FormerBehavior.NO_SECRET_IS_RENAMED.isSelected()
+        if (rules.keeps(FormerBehavior.NO_SECRET_IS_RENAMED)
                 || plannedFor(secret.key(), plan, from.meta()).stream().anyMatch(GeneratedSecret::isRetained)) {
             throw new StepRefusedException(
                     lapses(from) ? StepRefusedException.DELETING : StepRefusedException.SECRET_LOST,
@@ -274,7 +273,7 @@ public final class SecretGenerator<S, T> {
 
         Generation(ReconcileAttempt attempt, GeneratedSecret secret, List<Step> plan, Snapshot<S, T> from) {
             this.attempt = attempt;
-            this.secret = defaults == Defaults.V0_2 ? secret : secret.synced();
+            this.secret = rules.syncsSecrets() ? secret.synced() : secret;
             this.plan = plan;
             this.from = from;
             DesiredObject desired = objects.desired(secret.template(), from);
@@ -335,7 +334,7 @@ public final class SecretGenerator<S, T> {
                 return;
             }
             String problem = "it is deleted with its resource, but the claims of its pods stay: add .retained()";
-            if (defaults != Defaults.V0_2 && live.isEmpty()) {
+            if (rules.requiresSecretsToOutliveClaims() && live.isEmpty()) {
                 throw new StepRefusedException(
                         StepRefusedException.SECRET_PROTECTED,
                         problem + ", or .renewable() if no data depends on its values");
@@ -403,7 +402,7 @@ public final class SecretGenerator<S, T> {
          */
         private void checkHolder(JsonObject live) {
             boolean toleratesSharing =
-                    defaults == Defaults.V0_2 && secret.rotationRequest().isEmpty();
+                    rules.sharesRetainedSecrets() && secret.rotationRequest().isEmpty();
             boolean alone = Owners.include(template, uid) || (exclusive && !toleratesSharing);
             if (alone || (secret.isSynced() && !SecretDocument.matches(live, template))) {
                 holders.findOther(target, live, from.meta(), alone || exclusive).ifPresent(holder -> {

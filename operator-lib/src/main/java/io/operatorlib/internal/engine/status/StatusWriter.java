@@ -334,7 +334,8 @@ public final class StatusWriter<S, T> {
                 type -> owners.ownsCondition(type, reportedTypes::contains),
                 form.isOpen(),
                 generation,
-                scheduler.now());
+                scheduler.now(),
+                writer.rules());
         if (!isSilent(plan)) {
             JsonObject planned = encodeStatus(plan);
             Optional.ofNullable(planned)

@@ -3,7 +3,6 @@ package io.operatorlib.internal.engine.steps;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Step;
@@ -54,15 +53,14 @@ public final class StepRunner<S, T> {
             Codec codec,
             ObjectWriter objects,
             VerifiedApplies verified,
-            Scheduler scheduler,
-            Defaults defaults) {
+            Scheduler scheduler) {
         this.handlers = DeprecatedTypes.handlersOf(controller);
         this.codec = codec;
         this.objects = objects;
         this.writer = objects.writer();
         this.verified = verified;
         this.patcher = new Patcher(objects, writer, codec);
-        this.secrets = new SecretGenerator<>(controller, objects, scheduler::random, defaults);
+        this.secrets = new SecretGenerator<>(controller, objects, scheduler::random);
         this.workloads = new WorkloadApplier<>(objects, writer, scheduler);
     }
 

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.Adoption;
@@ -32,13 +33,15 @@ public final class Owners {
     private final FieldManagers managers;
     private final String applier;
     private final Predicate<ResourceKey> exists;
+    private final Rules rules;
 
     /** @param exists tells whether the resource with a key exists */
-    public Owners(KindRef primary, FieldManagers managers, String applier, Predicate<ResourceKey> exists) {
+    public Owners(KindRef primary, FieldManagers managers, String applier, Predicate<ResourceKey> exists, Rules rules) {
         this.primary = primary;
         this.managers = managers;
         this.applier = applier;
         this.exists = exists;
+        this.rules = rules;
     }
 
     /** Tells whether an object has an owner reference to this UID. */
@@ -118,7 +121,7 @@ public final class Owners {
             }
         }
         boolean shared =
-                references(desired.json()).isEmpty() && FormerBehavior.OWNERLESS_OBJECTS_ARE_SHARED.isSelected();
+                references(desired.json()).isEmpty() && rules.keeps(FormerBehavior.OWNERLESS_OBJECTS_ARE_SHARED);
         otherResource(desired, live, resource).filter(other -> !shared).ifPresent(other -> {
             throw taken(desired.target(), "and belongs to " + primary.kind() + " " + other.resource());
         });

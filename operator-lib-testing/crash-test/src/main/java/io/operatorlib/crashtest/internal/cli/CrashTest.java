@@ -15,7 +15,7 @@ import io.operatorlib.crashtest.internal.search.Search;
 import io.operatorlib.crashtest.internal.search.Trial;
 import io.operatorlib.crashtest.internal.upgrade.Upgrade;
 import io.operatorlib.crashtest.internal.upgrade.UpgradeResults;
-import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -99,7 +99,7 @@ public final class CrashTest {
 
     private int test(Options options, List<String> arguments) throws IOException, InterruptedException {
         try {
-            FormerBehavior.select(System.getenv()); // a typo ends the test before its first run
+            Rules.ofProcess(); // a typo ends the test before its first run
         } catch (IllegalArgumentException e) {
             return fail(String.valueOf(e.getMessage()));
         }

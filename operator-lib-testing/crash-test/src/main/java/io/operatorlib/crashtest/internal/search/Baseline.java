@@ -11,6 +11,7 @@ import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.crashtest.internal.scenario.Write;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Durations;
 import io.operatorlib.testing.internal.state.Expectation;
 import io.operatorlib.testing.internal.state.Field;
@@ -139,14 +140,14 @@ public final class Baseline {
                     + String.join("\n  ", disagreements());
         }
         return finalFailure()
-                .filter(any -> !FormerBehavior.FINAL_FAILURE_IS_A_WARNING.isSelected())
+                .filter(any -> !Rules.ofProcess().keeps(FormerBehavior.FINAL_FAILURE_IS_A_WARNING))
                 .map(failure -> failure + Logs.excerpt(shown.activity().log()))
                 .orElseGet(this::unexplainedRefusal);
     }
 
     /** What would be an obstacle, but for the former behavior that the user has selected. */
     public Optional<String> warning() {
-        return FormerBehavior.FINAL_FAILURE_IS_A_WARNING.isSelected() && complete(shown())
+        return Rules.ofProcess().keeps(FormerBehavior.FINAL_FAILURE_IS_A_WARNING) && complete(shown())
                 ? finalFailure()
                 : Optional.empty();
     }

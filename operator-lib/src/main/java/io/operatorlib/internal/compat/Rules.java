@@ -1,0 +1,109 @@
+package io.operatorlib.internal.compat;
+
+import com.google.common.base.Suppliers;
+import io.operatorlib.Defaults;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The rules of one operator, resolved from its {@link Defaults} and from {@value FormerBehavior#VARIABLE}. All other code asks these
+ * questions and reads neither, so a new constant of {@code Defaults} gets its meaning here.
+ */
+public final class Rules {
+    /** Those of an operator that selects none. */
+    public static final Defaults UNSELECTED = Defaults.V0_2;
+
+    /** Read on first use, so that a typo is an exception of that call, and not an error of class loading. */
+    private static final Supplier<Rules> OF_PROCESS = Suppliers.memoize(() -> resolve(UNSELECTED, System.getenv()));
+
+    private final Defaults defaults;
+    private final Set<FormerBehavior> former;
+
+    private Rules(Defaults defaults, Set<FormerBehavior> former) {
+        this.defaults = defaults;
+        this.former = former;
+    }
+
+    static Rules resolve(Defaults defaults, Map<String, String> environment) {
+        return new Rules(defaults, FormerBehavior.select(environment));
+    }
+
+    /** The rules of an operator in this process. */
+    public static Rules of(Defaults defaults) {
+        return new Rules(defaults, ofProcess().former);
+    }
+
+    /**
+     * The rules for what belongs to no single operator: the shared codec, and the test tools.
+     *
+     * @throws IllegalArgumentException if the variable names no release
+     */
+    public static Rules ofProcess() {
+        return OF_PROCESS.get();
+    }
+
+    /** Whether a call keeps the meaning that it had in an earlier release. */
+    public boolean keeps(FormerBehavior behavior) {
+        return former.contains(behavior);
+    }
+
+    /** A warning if the variable changes the rules that the program has selected. */
+    public Optional<String> findOverride() {
+        return defaults == UNSELECTED || former.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        FormerBehavior.VARIABLE + " is set, so some calls have an earlier meaning despite Defaults."
+                                + defaults + ". Remove the variable when the program no longer needs those meanings");
+    }
+
+    /** The defaults for a plan that runs as it is stated. A declared cleanup does so in every operator. */
+    public Defaults forStatedPlans() {
+        return infersFromPlans() ? Defaults.V0_3 : defaults;
+    }
+
+    /** Whether the form of a plan decides what is a cleanup, a rotation or a record. Otherwise a plan runs as it is stated. */
+    public boolean infersFromPlans() {
+        return !isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether a generated CRD without a revision has the revision 1. */
+    public boolean numbersCrds() {
+        return isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether several controllers of one kind need names. */
+    public boolean requiresControllerNames() {
+        return isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether a spec or a status that was not read completely holds plans back, instead of only being reported. */
+    public boolean refusesIncompleteReads() {
+        return isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether remembered values name the UID of their resource, so that an export does not use them. */
+    public boolean bindsRecordsToUid() {
+        return isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether every generated Secret is synced. */
+    public boolean syncsSecrets() {
+        return isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether a new Secret is refused if it would be deleted before the claims that need it. */
+    public boolean requiresSecretsToOutliveClaims() {
+        return isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether several resources may use one retained Secret that has the metadata of a child. */
+    public boolean sharesRetainedSecrets() {
+        return !isAtLeast(Defaults.V0_3);
+    }
+
+    private boolean isAtLeast(Defaults release) {
+        return defaults.compareTo(release) >= 0;
+    }
+}

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import testsupport.Command;
 
 /** Real PostgreSQL on this machine, each server at an address of its own; as another user where the tests are root. */
 final class RealTestbed implements ServerTestbed {
@@ -53,11 +54,11 @@ final class RealTestbed implements ServerTestbed {
             String other = "chown -R " + USER + ":" + USER + " " + folder + "/db-* 2>/dev/null\n"
                     + "exec setpriv --reuid=" + USER + " --regid=" + USER + " --clear-groups ";
             String run = (root ? other : "exec ") + programs.resolve(program) + " \"$@\" ";
-            Files.writeString(
-                    wrapper,
-                    "#!/bin/sh\nexport LD_LIBRARY_PATH=" + libraries + "\n"
-                            + "case \"$1\" in --version|--config-file=*|-Xwqt|-D) " + run + ";; esac\n"
-                            + run + (program.equals("psql") ? "" : ">> " + log) + " 2>> " + log + "\n");
+            String script = "#!/bin/sh\nexport LD_LIBRARY_PATH=" + libraries + "\n"
+                    + "case \"$1\" in --version|--config-file=*|-Xwqt|-D) " + run + ";; esac\n"
+                    + run + (program.equals("psql") ? "" : ">> " + log) + " 2>> " + log + "\n";
+            // a process that another test starts would inherit the open file, and the script would be "busy"
+            Command.of("tee", wrapper).input(script).run().successful();
             Files.setPosixFilePermissions(wrapper, EXECUTABLE);
         }
     }

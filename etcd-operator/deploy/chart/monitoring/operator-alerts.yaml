@@ -39,6 +39,15 @@ groups:
           summary: "The controller {{ $labels.controller }} of {{ $labels.job }} cannot reconcile some resources: {{ $labels.reason }}"
           runbook_url: docs/operations/alerts.md#operatorresourcesfailing
 
+      - alert: OperatorPollsFailing
+        expr: |
+          sum by (job, controller, state) (operatorlib_polls_failing{job="etcd-operator"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The controller {{ $labels.controller }} of {{ $labels.job }} cannot poll {{ $labels.state }}"
+          runbook_url: docs/operations/alerts.md#operatorpollsfailing
+
       - alert: OperatorObjectsUnreadable
         expr: |
           max by (job, controller) (operatorlib_objects_unreadable{job="etcd-operator"}) > 0

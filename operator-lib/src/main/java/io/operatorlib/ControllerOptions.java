@@ -95,7 +95,7 @@ public final class ControllerOptions {
      * Removes what may protect or hold data only if a plan names it: a finalizer by {@link Plan#release}, so that an early return skips
      * no cleanup, and a custom resource by {@link Plan#prune(ObjectKind)}.
      *
-     * @deprecated use {@link Defaults#V0_3}, which includes it
+     * @deprecated use {@link Defaults#V0_3} or later, which includes it
      */
     @Deprecated(since = "0.3.0")
     public ControllerOptions explicitRemoval() {
@@ -111,6 +111,14 @@ public final class ControllerOptions {
      */
     public ControllerOptions plainStatus() {
         return with(EngineSettings.Flag.PLAIN_STATUS);
+    }
+
+    /**
+     * Declares that a poll without an answer is an ordinary state, which the reconciler reports itself. Use it if you poll the health of
+     * your own pods. Such a poll then keeps its interval, leaves {@code Reconciled} alone, and causes no warning and no alert.
+     */
+    public ControllerOptions expectsFailedPolls() {
+        return with(EngineSettings.Flag.EXPECTS_FAILED_POLLS);
     }
 
     /**
@@ -144,7 +152,7 @@ public final class ControllerOptions {
 
     /**
      * Declares that a {@linkplain Plan#remember remembered} value also holds for a resource that is created again from an export, with
-     * or without its data. With {@link Defaults#V0_3}, the library otherwise asks the user about the value before it runs a plan.
+     * or without its data. With {@link Defaults#V0_3} or later, the library otherwise asks the user about the value before it runs a plan.
      *
      * <pre>{@code
      * ControllerOptions.of(SITE).keepsWhenRecreated("first-image")

@@ -4,7 +4,7 @@ package io.operatorlib;
  * The rules by which the library treats an operator, named after the release that introduced them. A new operator selects the latest:
  *
  * <pre>{@code
- * Operator.named("wiki-operator").defaults(Defaults.V0_3)
+ * Operator.named("wiki-operator").defaults(Defaults.V0_4)
  * }</pre>
  *
  * <p>An upgrade of the library never changes the rules of your operator. A release with better rules adds a constant, and you select
@@ -27,5 +27,19 @@ public enum Defaults {
      *   <li>A generated CRD without a {@linkplain io.operatorlib.crd.Crd#revision revision} has the revision 1.
      * </ul>
      */
-    V0_3
+    V0_3,
+
+    /**
+     * As {@link #V0_3}, with these differences. The variable {@code OPERATOR_LIB_COMPATIBILITY} changes no rule.
+     *
+     * <ul>
+     *   <li>{@link Plan#apply(Rollout)} is done once the workload has been complete with this spec, even if a pod fails later.
+     *   <li>A cleanup counts only Jobs and actions that began after the deletion. Its Jobs, actions and deletes wait for all earlier Jobs.
+     *   <li>A failed Job is replaced when its spec changes.
+     *   <li>A plan with two different rollouts of one workload is refused.
+     *   <li>A generated Secret must live as long as each claim that its pods mount, also one that a user has supplied.
+     *   <li>A failed {@linkplain Controller#polls poll} is retried with backoff. Without its answer, {@code Reconciled} does not turn true.
+     * </ul>
+     */
+    V0_4
 }

@@ -95,7 +95,7 @@ public final class GeneratedSecret {
 
     /**
      * Changes and removes labels, annotations and fixed values with the template, as an apply does. The random values stay.
-     * This needs the permission to patch Secrets. With {@link Defaults#V0_3}, every generated Secret is synced.
+     * This needs the permission to patch Secrets. With {@link Defaults#V0_3} or later, every generated Secret is synced.
      */
     public GeneratedSecret synced() {
         return with(Option.SYNCED);

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
@@ -134,7 +135,7 @@ public final class Observed<S, T> {
 
     /**
      * The stored status, for reporting what changed. Do not base decisions on it: any client may have written it, and it
-     * may be outdated. It is also empty if it does not fit its type: with {@link Defaults#V0_3}, {@link #unknown} then says so.
+     * may be outdated. It is also empty if it does not fit its type: with {@link Defaults#V0_3} or later, {@link #unknown} then says so.
      */
     public Optional<T> status() {
         return Optional.ofNullable(resource.status());
@@ -378,6 +379,20 @@ public final class Observed<S, T> {
                 .uid(meta().uid())
                 .controller(true)
                 .blockOwnerDeletion(true);
+    }
+
+    /** The whole claims that the resource owns or watches. */
+    List<V1PersistentVolumeClaim> findClaims() {
+        var type = V1PersistentVolumeClaim.class;
+        if (!restMissing && !owned.containsKey(type) && !watched.containsKey(type)) {
+            throw new IllegalArgumentException(
+                    "the controller of " + kind + " does not see claims: add"
+                            + " .referencesLocal(V1PersistentVolumeClaim.class, ...), or .owns(...) if the plan applies the claim");
+        }
+        return Stream.of(owned, watched)
+                .flatMap(all -> all.getOrDefault(type, List.of()).stream())
+                .map(type::cast)
+                .toList();
     }
 
     /** What the engine has read of the pods and claims of owned workloads; empty in a unit test. */

@@ -1,6 +1,7 @@
 package io.operatorlib;
 
 import io.operatorlib.internal.engine.attempt.FailureCauses;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import java.time.Instant;
 import java.util.Set;
 
@@ -42,7 +43,7 @@ public sealed interface Outcome {
     }
 
     /**
-     * A step failed, and the steps after it were not tried. A plan that has stopped to wait has the reason {@code Waiting}.
+     * A step failed, and the steps after it were not tried. A plan that has only stopped is {@link #waiting()}.
      *
      * <pre>{@code
      * boolean replace = seen.lastOutcome() instanceof Outcome.Failed failed
@@ -63,6 +64,14 @@ public sealed interface Outcome {
         /** The kind of this failure. */
         public Cause cause() {
             return FailureCauses.of(step, reason, message);
+        }
+
+        /**
+         * Tells whether nothing was refused, and the plan has only stopped to wait, as for {@link Plan#applyAndWait}. The other methods
+         * then describe the awaited step. A plan also waits for a Job that has failed: see {@link Rollout#failed()}.
+         */
+        public boolean waiting() {
+            return reason.equals(StepRefusedException.WAITING);
         }
 
         /** Tells whether the failed step creates, generates, applies, patches or deletes an object. */

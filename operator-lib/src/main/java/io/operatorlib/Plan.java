@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Building a plan changes nothing in the cluster. Each call such as {@code apply} adds a step. After your reconciler
- * has returned, the library carries out the steps in order, and then writes the status. With {@link Defaults#V0_3}:
+ * has returned, the library carries out the steps in order, and then writes the status. With {@link Defaults#V0_3} or later:
  *
  * <ul>
  *   <li>If a step fails, the library skips the later steps, and reconciles again after a delay.
@@ -146,15 +146,16 @@ public record Plan<T>(
     }
 
     /**
-     * Applies a Deployment, StatefulSet or DaemonSet, or runs a Job. With {@link Defaults#V0_3}, the step is done when the rollout is
-     * {@linkplain Rollout#complete complete}. Later objects are applied meanwhile; {@link #applyAndWait} holds them back.
+     * Applies a Deployment, StatefulSet or DaemonSet, or runs a Job. With {@link Defaults#V0_4}, the step is done once the rollout has been
+     * {@linkplain Rollout#complete complete} with this spec, even if a pod fails later. With {@code V0_3}, it is done only while the
+     * rollout is complete. Later objects are applied meanwhile; {@link #applyAndWait} holds them back.
      */
     public Plan<T> apply(Rollout rollout) {
         return rollout.addTo(this, /* awaited= */ false);
     }
 
     /**
-     * Applies a rollout, and stops the plan here until the rollout is complete. Needs {@link Defaults#V0_3}.
+     * Applies a rollout, and stops the plan here until the rollout is complete. Needs {@link Defaults#V0_3} or later.
      *
      * <pre>{@code
      * return Plan.of(status).applyAndWait(database).applyAndWait(migration).apply(web).prune();
@@ -167,7 +168,7 @@ public record Plan<T>(
     /**
      * Stops the plan here unless {@code ready} is true. The objects of the later steps stay as they are, and a
      * {@linkplain Controller#cleanup cleanup} keeps its finalizer. The next plan is made when something observed changes, or after
-     * {@link #requeueAfter}. Needs {@link Defaults#V0_3}.
+     * {@link #requeueAfter}. Needs {@link Defaults#V0_3} or later.
      *
      * <pre>{@code
      * return plan.waitUntil(queue.isEmpty(), "the queue is empty").run(new DeleteQueue(name));
@@ -217,7 +218,7 @@ public record Plan<T>(
      * Deletes the owned objects that the controller has applied before, and that no step of this plan names. The step waits until all
      * steps before it are done, also those of independent parts, and until nothing is {@linkplain Observed#unknown unknown}.
      *
-     * <p>Volume claims, volumes and namespaces stay, and with {@link Defaults#V0_3} also custom resources: they may hold data, so only
+     * <p>Volume claims, volumes and namespaces stay, and with {@link Defaults#V0_3} or later also custom resources: they may hold data, so only
      * {@link #prune(Class)} and {@link #prune(ObjectKind)} delete them.
      */
     public Plan<T> prune() {
@@ -307,7 +308,7 @@ public record Plan<T>(
 
     /**
      * Runs an action and then {@linkplain #remember remembers} a value, unless the key has that value already. So the action runs again
-     * when the value changes. It also runs again if the operator crashes before the value is stored. Needs {@link Defaults#V0_3}.
+     * when the value changes. It also runs again if the operator crashes before the value is stored. Needs {@link Defaults#V0_3} or later.
      *
      * <pre>{@code
      * return plan.runOnce("welcomed", seen.spec().admin(), new SendWelcome(seen.spec().admin()));
@@ -315,6 +316,23 @@ public record Plan<T>(
      */
     public Plan<T> runOnce(String key, String value, ExternalAction action) {
         return run(new RunOnce(Objects.requireNonNull(action), new Step.Remember(key, Objects.requireNonNull(value))));
+    }
+
+    /**
+     * Runs an action whose result is on a volume, and then sets the mark of the claim to a text, unless the mark has that text already.
+     * The step waits until the claim exists. The action runs again if it fails, or if the operator crashes before the mark is stored.
+     *
+     * <pre>{@code
+     * var admin = ClaimMark.of(seen, "admin", "data-shop-db-0");
+     * return plan.applyAndWait(database).runOnceOn(admin, name, new CreateUser(name));
+     * }</pre>
+     *
+     * <p>A success of {@link #runOnce} with the same key and text counts for the present claim. Needs {@link Defaults#V0_3} or later.
+     *
+     * @param text 1 to 4,096 characters, which every reader of the claim can see
+     */
+    public Plan<T> runOnceOn(ClaimMark claim, String text, ExternalAction action) {
+        return run(claim.claims().planAction(text, Objects.requireNonNull(action)));
     }
 
     /**

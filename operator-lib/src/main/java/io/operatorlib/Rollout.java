@@ -20,7 +20,9 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.pods.Findings;
 import io.operatorlib.internal.pods.HeldPods;
+import io.operatorlib.internal.pods.JobOnClaims;
 import io.operatorlib.internal.pods.JobRun;
+import io.operatorlib.internal.pods.MarkedClaims;
 import io.operatorlib.internal.pods.Revision;
 import io.operatorlib.internal.pods.WorkloadInspector;
 import io.operatorlib.internal.pods.WorkloadProgress;
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Plan#apply(Rollout)} writes a hash of the spec into the workload's annotation {@code operatorlib.io/revision},
  * which restarts no pod.
  *
- * <p>A Job runs once for each change of its spec, or as {@link #oncePer} says. The former Job and its pods are deleted
+ * <p>A Job runs once for each change of its spec, or as {@link #oncePer} and {@link #onceOn} say. The former Job and its pods are deleted
  * first, even if they still run. The library {@linkplain Plan#remember remembers} a success, so deleting a successful
  * Job does not run it again. To retry a failed Job, delete it.
  */
@@ -62,15 +64,21 @@ public final class Rollout {
     private final Revision revision;
     private final boolean autoscaled;
     private final boolean replaceable;
+    private final @Nullable Mark mark;
     private final Optional<? extends KubernetesObject> live;
     private final Supplier<WorkloadProgress> progress = Suppliers.memoize(this::observedProgress);
+
+    /** The arguments of {@link #onceOn}. */
+    private record Mark(MarkedClaims claims, String text) {}
 
     private Rollout(
             Observed<?, ?> seen,
             KubernetesObject desired,
             @Nullable Revision revision,
             boolean autoscaled,
-            boolean replaceable) {
+            boolean replaceable,
+            @Nullable Mark mark) {
+        this.mark = mark;
         this.seen = seen;
         this.desired = desired;
         this.kind = BuiltInKinds.of(desired.getClass()).kind();
@@ -102,7 +110,7 @@ public final class Rollout {
             throw new IllegalArgumentException("the rollout of " + meta.getName()
                     + " can only be observed if the resource owns it: take its metadata from ownedMeta or childMeta");
         }
-        return new Rollout(seen, dropRememberedValues(with(workload, meta), seen.meta()), null, false, false);
+        return new Rollout(seen, dropRememberedValues(with(workload, meta), seen.meta()), null, false, false, null);
     }
 
     /** They are not written, so they must not change the revision. */
@@ -120,7 +128,7 @@ public final class Rollout {
      */
     public Rollout autoscaled() {
         require("autoscaled", "Deployment", "StatefulSet");
-        return new Rollout(seen, desired, revision, true, replaceable);
+        return new Rollout(seen, desired, revision, true, replaceable, null);
     }
 
     /**
@@ -130,19 +138,34 @@ public final class Rollout {
      */
     public Rollout replaceable() {
         require("replaceable", "StatefulSet");
-        return new Rollout(seen, desired, revision, autoscaled, true);
+        return new Rollout(seen, desired, revision, autoscaled, true, null);
     }
 
     /**
-     * Runs a Job again only when this text changes, rather than at each change of the Job's spec. For an import, pass
-     * the name of the source, so that a new image does not repeat the import.
+     * Runs a Job again only when this text changes, rather than at each change of the Job's spec. The resource remembers the success.
+     * If the Job's result is on a volume, as that of an import, use {@link #onceOn}.
      *
-     * <p>The last success counts until the Job of another text succeeds. So if a user mistypes the source and then
-     * reverts the edit, the import is not repeated.
+     * <p>The last success counts until the Job of another text succeeds. So if a user mistypes the text and then
+     * reverts the edit, the work is not repeated. With {@link Defaults#V0_4}, a failed Job also runs again when its spec changes.
      */
     public Rollout oncePer(String input) {
         require("oncePer", "Job");
-        return new Rollout(seen, desired, Revision.ofText(input), autoscaled, replaceable);
+        return new Rollout(seen, desired, Revision.ofText(input), autoscaled, replaceable, null);
+    }
+
+    /**
+     * As {@link #oncePer}, for a Job whose result is on a volume: the claim remembers the success. The Job runs when the claim exists
+     * and its mark has another text. For an import, pass the name of the source, so that a new image does not repeat the import.
+     *
+     * <p>A new release of your operator can replace {@code oncePer(text)} by this call. If the Job keeps its name and its text, neither
+     * the upgrade nor its rollback runs the Job again. Needs {@link Defaults#V0_3} or later.
+     *
+     * @param text 1 to 4,096 characters, which every reader of the claim can see
+     */
+    public Rollout onceOn(ClaimMark claim, String text) {
+        require("onceOn", "Job");
+        var wanted = new Mark(claim.claims(), claim.claims().checkText(text));
+        return new Rollout(seen, desired, Revision.ofText(text), autoscaled, replaceable, wanted);
     }
 
     private void require(String method, String... kinds) {
@@ -190,12 +213,23 @@ public final class Rollout {
         var meta = Codec.SHARED.decode(V1ObjectMeta.class, Codec.SHARED.encode(desired.getMetadata()));
         var annotations = new TreeMap<>(annotations(desired));
         annotations.put(Revision.ANNOTATION, revision.written());
+        if (hasBeenComplete()) {
+            var labels = new TreeMap<>(Objects.requireNonNullElse(meta.getLabels(), Map.<String, String>of()));
+            labels.put(Revision.COMPLETED, revision.written());
+            meta.labels(labels);
+        }
         return with(desired, meta.namespace(key.namespace()).name(key.name()).annotations(annotations));
+    }
+
+    private boolean hasBeenComplete() {
+        return seen.rules().remembersCompleteRollouts()
+                && !(desired instanceof V1Job)
+                && (complete() || live.filter(revision::wasCompleteIn).isPresent());
     }
 
     private WorkloadProgress observedProgress() {
         if (desired instanceof V1Job) {
-            return jobRun().progress();
+            return mark == null ? jobRun().progress() : decideOn(mark).progress();
         }
         return live.filter(workload -> revision.isIn(workload, desired))
                 .map(workload -> WorkloadProgress.of(kind, workload).with(findings(), autoscaled))
@@ -209,12 +243,16 @@ public final class Rollout {
     }
 
     private JobRun jobRun() {
-        return new JobRun(seen, topic -> seen.keyOf(topic, key), (V1Job) desired(), revision, live);
+        return new JobRun(seen, seen.rules(), topic -> seen.keyOf(topic, key), (V1Job) desired(), revision, live);
+    }
+
+    private JobOnClaims.Decision decideOn(Mark wanted) {
+        return new JobOnClaims(jobRun(), wanted.claims(), wanted.text()).decide();
     }
 
     /** @param awaited whether all later steps wait for the rollout */
     <T> Plan<T> addTo(Plan<T> plan, boolean awaited) {
-        if (!awaited && seen.rules().infersFromPlans()) {
+        if (!awaited && mark == null && seen.rules().infersFromPlans()) {
             return addSteps(plan);
         }
         Plan<T> own = addSteps(Plan.withoutStatus());
@@ -224,12 +262,23 @@ public final class Rollout {
         var workload =
                 with(desired, new V1ObjectMeta().namespace(key.namespace()).name(key.name()));
         return plan.run(new RolloutSteps(
-                workload, own.steps(), complete(), progress.get().message(), awaited));
+                workload,
+                own.steps(),
+                complete() || (!awaited && hasBeenComplete()),
+                progress.get().message(),
+                awaited,
+                mark == null ? List.of() : mark.claims().places()));
     }
 
     private <T> Plan<T> addSteps(Plan<T> plan) {
         for (String need : progress.get().needs()) {
             plan = plan.warningEvent(WorkloadInspector.NEEDS_ACTION, this + ": " + need);
+        }
+        if (mark != null) {
+            for (Step step : decideOn(mark).plan().steps()) {
+                plan = plan.then(step);
+            }
+            return plan;
         }
         if (desired instanceof V1Job) {
             return jobRun().addTo(plan);

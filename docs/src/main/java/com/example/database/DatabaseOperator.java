@@ -64,7 +64,7 @@ final class DatabaseOperator {
                 // endregion
                 .reconcile(DatabaseOperator::reconcile);
         return Operator.named("database-operator")
-                .defaults(Defaults.V0_3)
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(DATABASE))
                 .controller(controller);
     }

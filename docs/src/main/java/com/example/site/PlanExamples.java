@@ -28,9 +28,7 @@ final class PlanExamples {
     // region last-outcome
     /** Emits an Event when a step has failed five times in a row. */
     static Plan<SiteStatus> reportFailures(Observed<SiteSpec, SiteStatus> seen, Plan<SiteStatus> plan) {
-        return seen.lastOutcome() instanceof Outcome.Failed failed
-                        && failed.times() >= 5
-                        && !failed.reason().equals("Waiting")
+        return seen.lastOutcome() instanceof Outcome.Failed failed && failed.times() >= 5 && !failed.waiting()
                 ? plan.warningEvent(failed.reason(), failed.step() + ": " + failed.message())
                 : plan;
     }

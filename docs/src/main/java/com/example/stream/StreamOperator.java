@@ -77,7 +77,7 @@ final class StreamOperator {
 
     static Operator operator(AdmissionWebhook<StreamSpec> webhook) {
         return Operator.named("stream-operator")
-                .defaults(Defaults.V0_3)
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(STREAM).spoke(CrdVersion.of(OLD)))
                 .controller(Controller.of(STREAM)
                         .reconcile(seen -> Plan.of(new StreamStatus(seen.spec().shards()))))

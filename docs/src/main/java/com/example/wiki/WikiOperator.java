@@ -8,16 +8,20 @@ import io.kubernetes.client.openapi.models.V1EnvFromSource;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.operatorlib.ClaimMark;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -25,7 +29,9 @@ import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
+import java.lang.module.ModuleDescriptor;
 import java.util.Map;
+import java.util.Set;
 
 /** Runs a wiki: a database, a migration of its schema, and a web server. */
 final class WikiOperator {
@@ -42,16 +48,22 @@ final class WikiOperator {
     private WikiOperator() {}
 
     static Operator operator() {
+        // region wiki-controller
+        var controller = Controller.of(WIKI)
+                .owns(V1Secret.class)
+                .owns(V1Service.class)
+                .owns(V1StatefulSet.class)
+                .owns(V1Job.class)
+                .owns(V1Deployment.class)
+                .referencesLocal(V1PersistentVolumeClaim.class, wiki -> Set.of(claim(wiki.meta())))
+                .reconcile("wiki", seen -> firstImage(seen).and(reconcile(seen)));
+        var options = ControllerOptions.of(WIKI).plansMay(V1PersistentVolumeClaim.class, "patch");
+        // endregion
         return Operator.named("wiki-operator")
-                .defaults(Defaults.V0_3)
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(WIKI))
-                .controller(Controller.of(WIKI)
-                        .owns(V1Secret.class)
-                        .owns(V1Service.class)
-                        .owns(V1StatefulSet.class)
-                        .owns(V1Job.class)
-                        .owns(V1Deployment.class)
-                        .reconcile("wiki", seen -> firstImage(seen).and(reconcile(seen))));
+                .controller(controller)
+                .options(options);
     }
 
     // region wiki-reconcile
@@ -59,7 +71,7 @@ final class WikiOperator {
         var secret = new V1Secret().metadata(seen.childMeta("login"));
         var login = GeneratedSecret.of(secret).password("password").retained();
         var database = Rollout.of(seen, database(seen)).replaceable();
-        var migration = Rollout.of(seen, migration(seen)).oncePer(seen.spec().image());
+        var migration = migration(seen);
         var web = Rollout.of(seen, web(seen)).autoscaled();
 
         return Plan.of(new WikiStatus(migration.complete()))
@@ -72,6 +84,35 @@ final class WikiOperator {
                 .condition(Rollout.allReady(database, migration, web));
     }
     // endregion
+
+    // region wiki-migration
+    private static Rollout migration(Observed<WikiSpec, WikiStatus> seen) {
+        var schema = ClaimMark.of(seen, "schema", claim(seen.meta()));
+        String wanted = seen.spec().image();
+        String image = schema.text().filter(done -> isNewer(done, wanted)).orElse(wanted);
+        return Rollout.of(seen, migrationJob(seen, image)).onceOn(schema, image);
+    }
+
+    /** A StatefulSet names a claim after its template, itself and the pod's number. */
+    private static String claim(Meta wiki) {
+        return "data-" + wiki.name() + "-db-0";
+    }
+    // endregion
+
+    /** Compares images such as {@code wiki:2} and {@code wiki:10.1} by their tags. A tag that is no version has no order. */
+    private static boolean isNewer(String image, String other) {
+        try {
+            return versionOf(image).compareTo(versionOf(other)) > 0;
+        } catch (IllegalArgumentException noVersion) {
+            return false;
+        }
+    }
+
+    private static ModuleDescriptor.Version versionOf(String image) {
+        String withoutDigest = image.replaceFirst("@.*", "");
+        return ModuleDescriptor.Version.parse(
+                withoutDigest.replaceFirst(".*/", "").replaceFirst(".*:v?", ""));
+    }
 
     // region wiki-remember
     /** Records the image with which the wiki was installed, because later versions must keep its defaults. */
@@ -90,11 +131,10 @@ final class WikiOperator {
         return set;
     }
 
-    private static V1Job migration(Observed<WikiSpec, WikiStatus> seen) {
+    private static V1Job migrationJob(Observed<WikiSpec, WikiStatus> seen, String image) {
         return new V1Job()
                 .metadata(seen.childMeta("migration"))
-                .spec(new V1JobSpec()
-                        .template(pods(seen, "migration", seen.spec().image(), "Never")));
+                .spec(new V1JobSpec().template(pods(seen, "migration", image, "Never")));
     }
 
     private static V1Deployment web(Observed<WikiSpec, WikiStatus> seen) {

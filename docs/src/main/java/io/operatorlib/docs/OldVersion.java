@@ -39,7 +39,7 @@ final class OldVersion {
     static Operator adding() {
         var conversion = Conversion.hub(OLD).spoke(GreetingOperator.GREETING, OldVersion::fromHub, OldVersion::toHub);
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_3)
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(OLD).revision(2).spoke(CrdVersion.of(GreetingOperator.GREETING)))
                 .webhookServer(
                         ConversionServer.behindService("greeting-operator").converting(conversion));
@@ -49,7 +49,7 @@ final class OldVersion {
     // region converting-operator
     static Operator converting() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_3)
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(GreetingOperator.GREETING).revision(3).spoke(CrdVersion.of(OLD)))
                 .webhookServer(
                         ConversionServer.behindService("greeting-operator").converting(CONVERSION));

@@ -49,7 +49,7 @@ class RecipesTest {
             var cluster = SimCluster.running(
                     sim,
                     ports -> Operator.named("workers")
-                            .defaults(Defaults.V0_3)
+                            .defaults(Defaults.V0_4)
                             .crd(Crd.hub(Recipes.WORKER))
                             .controller(Controller.of(Recipes.WORKER)
                                     .handles(

@@ -97,7 +97,7 @@ class ExamplesTest {
                     .reconcile(seen -> CustomResourceExamples.backedUp(
                             seen, CustomResourceExamples.monitored(seen, Plan.of(new SiteStatus(0)))));
             cluster.operator(ports -> Operator.named("site-operator")
-                    .defaults(Defaults.V0_3)
+                    .defaults(Defaults.V0_4)
                     .crd(Crd.hub(SiteOperator.SITE))
                     .crd(Crd.hub(CustomResourceExamples.BACKUP))
                     .controller(controller)
@@ -139,7 +139,7 @@ class ExamplesTest {
                     .reconcile(seen -> Plan.<SiteStatus>withoutStatus()
                             .condition(Condition.ready(!seen.watched(type).isEmpty(), "Seen", "")));
             cluster.operator(ports -> Operator.named("site-operator")
-                    .defaults(Defaults.V0_3)
+                    .defaults(Defaults.V0_4)
                     .crd(Crd.hub(SiteOperator.SITE))
                     .controller(controller)
                     .start(ports.environment()));

@@ -45,7 +45,7 @@ class FinalizerExamplesTest {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("site-operator")
-                        .defaults(Defaults.V0_3)
+                        .defaults(Defaults.V0_4)
                         .crd(Crd.hub(SITE))
                         .controller(release));
         for (String name : names) {

@@ -9,6 +9,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import testsupport.Samples;
@@ -28,6 +29,30 @@ class WikiOperatorTest {
         var report = CrashPoints.sample("wiki", 1, Samples.size(7, 1), WikiOperatorTest::live);
         System.out.println(report);
         report.orThrow();
+    }
+
+    @Test
+    void aRevertMigratesNothingAndAnEmptyVolumeGetsItsSchema() {
+        try (var sim = Sim.seeded(1)) {
+            SimCluster cluster = installed(sim);
+            awaitReady(sim, cluster);
+            for (String image : List.of("wiki:10", "wiki:9")) {
+                cluster.patch(WIKI, "{\"spec\": {\"image\": \"" + image + "\"}}");
+                sim.pass(Duration.ofMinutes(1));
+                assertThat(read(cluster, APPS + "deployments/docs-web", "spec")).contains(image);
+                assertThat(cluster.made()).containsEntry("jobs.batch", 2);
+            }
+
+            String claim = CORE + "persistentvolumeclaims/data-docs-db-0";
+            cluster.delete(claim);
+            cluster.patch(claim, "{\"metadata\": {\"finalizers\": null}}");
+            cluster.delete(CORE + "pods/docs-db-0");
+            sim.pass(Duration.ofMinutes(1));
+
+            assertThat(cluster.made()).containsEntry("jobs.batch", 3);
+            assertThat(read(cluster, claim, "metadata", "annotations", "done.operatorlib.io/schema"))
+                    .contains("wiki:9");
+        }
     }
 
     @Test

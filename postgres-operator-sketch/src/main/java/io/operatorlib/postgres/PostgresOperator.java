@@ -46,7 +46,9 @@ public final class PostgresOperator {
         return Operator.named(NAME)
                 .crd(PostgresCluster.CRD)
                 .controller(controller(instances))
-                .options(ControllerOptions.of(PostgresCluster.WHOLE).keepsWhenRecreated(InstanceImage.REMEMBERED));
+                .options(ControllerOptions.of(PostgresCluster.WHOLE)
+                        .expectsFailedPolls()
+                        .keepsWhenRecreated(InstanceImage.REMEMBERED));
     }
 
     /** The operator as the manifest installs it: with leader election and the conversion webhook. */
@@ -69,7 +71,7 @@ public final class PostgresOperator {
                 (addresses, revision) -> new Instances(agents.ask(addresses, revision, InstanceState.class)),
                 token -> (addresses, revision) ->
                         new Instances(agents.ask(addresses, revision, InstanceState.class, token)));
-        installed(poller).defaults(Defaults.V0_3).run(args);
+        installed(poller).defaults(Defaults.V0_4).run(args);
     }
 
     static Controller<ClusterSpec, PostgresStatus> controller(InstancePoller instances) {

@@ -126,8 +126,11 @@ class ExamplesUpgradeIT {
             if (!classPath.equals(released)) {
                 JsonObject wiki = list(WIKIS).get(0);
                 assertThat(RememberedValues.of(wiki).uid())
-                        .as("with Defaults.V0_3, the records name their resource")
+                        .as("the records name their resource")
                         .isEqualTo(Json.uid(wiki));
+                assertThat(list(KindRef.assumed("v1", "PersistentVolumeClaim")))
+                        .extracting(claim -> Json.text(claim, "metadata", "annotations", "done.operatorlib.io/schema"))
+                        .contains("wiki:1");
             }
         }
         assertNoFinalizerIsStuck();

@@ -162,6 +162,11 @@ final class AlertRulesIT {
                                         "operatorlib_resources_failing{controller='etcdcluster',reason='Forbidden'}",
                                         "1")),
                 new Firing(
+                        "OperatorPollsFailing",
+                        CONTROLLER + ",state='Users'",
+                        state("no answer")
+                                .leader("operatorlib_polls_failing{controller='etcdcluster',state='Users'}", "1")),
+                new Firing(
                         "OperatorObjectsUnreadable",
                         CONTROLLER,
                         state("one").leader("operatorlib_objects_unreadable{controller='etcdcluster'}", "1")),

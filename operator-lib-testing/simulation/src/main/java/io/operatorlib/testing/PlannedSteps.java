@@ -59,6 +59,9 @@ public final class PlannedSteps {
                 && !each.rollout().complete()) {
             return Optional.ofNullable(each.rollout().workload().getMetadata().getName());
         }
+        if (node instanceof Node.OnClaims work) {
+            return work.statement().obstacle();
+        }
         return node instanceof Node.Wait wait && !wait.ready() ? Optional.of(wait.what()) : Optional.empty();
     }
 
@@ -83,7 +86,7 @@ public final class PlannedSteps {
                 .toList();
     }
 
-    /** The external actions of {@link Plan#run} and {@link Plan#runOnce}, in order. */
+    /** The external actions of {@link Plan#run} and {@link Plan#runOnce}, and those of {@link Plan#runOnceOn} that are due, in order. */
     public List<ExternalAction> actions() {
         return leaves.stream()
                 .filter(Node.Action.class::isInstance)

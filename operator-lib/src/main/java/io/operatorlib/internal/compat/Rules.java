@@ -46,16 +46,28 @@ public final class Rules {
 
     /** Whether a call keeps the meaning that it had in an earlier release. */
     public boolean keeps(FormerBehavior behavior) {
-        return former.contains(behavior);
+        return !isAtLeast(Defaults.V0_4) && former.contains(behavior);
     }
 
     /** A warning if the variable changes the rules that the program has selected. */
     public Optional<String> findOverride() {
+        if (isAtLeast(Defaults.V0_4)) {
+            // the shared codec follows the variable, because stored resources have the names that it selects
+            return former.contains(FormerBehavior.JAVA_NAMES_ARE_WRITTEN)
+                    ? Optional.of(FormerBehavior.VARIABLE + " changes no rule of Defaults." + defaults
+                            + ", but fields are still stored under their Java names")
+                    : Optional.empty();
+        }
         return defaults == UNSELECTED || former.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         FormerBehavior.VARIABLE + " is set, so some calls have an earlier meaning despite Defaults."
                                 + defaults + ". Remove the variable when the program no longer needs those meanings");
+    }
+
+    /** The defaults that the operator has selected. */
+    public Defaults selected() {
+        return defaults;
     }
 
     /** The defaults for a plan that runs as it is stated. A declared cleanup does so in every operator. */
@@ -101,6 +113,41 @@ public final class Rules {
     /** Whether several resources may use one retained Secret that has the metadata of a child. */
     public boolean sharesRetainedSecrets() {
         return !isAtLeast(Defaults.V0_3);
+    }
+
+    /** Whether an applied rollout stays done once it has been complete. */
+    public boolean remembersCompleteRollouts() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
+    /** Whether a cleanup repeats the Jobs and actions that began before the deletion. */
+    public boolean startsCleanupsAfresh() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
+    /** Whether the Jobs, actions and deletes of a cleanup wait for all earlier Jobs. */
+    public boolean awaitsJobsInCleanups() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
+    /** Whether each failed Job is replaced when its spec changes. */
+    public boolean replacesFailedJobs() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
+    /** Whether a plan is refused for two different rollouts of one workload. */
+    public boolean refusesConflictingRollouts() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
+    /** Whether a Secret must also outlive the claims that come from no template of a StatefulSet. */
+    public boolean countsMountedClaims() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
+    /** Whether a poll is treated like a step: it is retried with backoff, and {@code Reconciled} needs its answer. */
+    public boolean requiresPolls() {
+        return isAtLeast(Defaults.V0_4);
     }
 
     private boolean isAtLeast(Defaults release) {

@@ -1,14 +1,17 @@
 package io.operatorlib.internal.engine;
 
 import io.operatorlib.Controller;
+import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.external.ExternalStatePoller;
+import io.operatorlib.internal.engine.external.PollMonitor;
 import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.write.PendingWrites;
 import io.operatorlib.internal.engine.write.RepeatedWrites;
 import io.operatorlib.internal.kube.KindRef;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What one controller remembers about its resources between two reconciles. */
@@ -41,13 +44,19 @@ final class ControllerState<S, T> {
                 context.client,
                 context.scheduler,
                 context.settings.rules());
+        Kind<S, T> kind = controller.kind();
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,
                 observer,
                 outcomes,
                 causing(externalStateChanged),
-                causing(sameAfterAction));
+                causing(sameAfterAction),
+                new PollMonitor(
+                        controller,
+                        context.meters,
+                        context.settings.has(kind, EngineSettings.Flag.EXPECTS_FAILED_POLLS)),
+                Optional.of(context.settings.of(kind).backoff()).filter(any -> context.settings.requiresPolls(kind)));
         observer.followReads(poller::inputChanged);
         this.pendingWrites = new PendingWrites(context.caches);
         this.gauges = new ResourceGauges<>(controller.gauges(), context.meters);

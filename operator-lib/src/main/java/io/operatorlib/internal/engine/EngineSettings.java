@@ -51,6 +51,7 @@ public record EngineSettings(
         EXPLICIT_REMOVAL,
         WITHIN_NAMESPACE,
         PLAIN_STATUS,
+        EXPECTS_FAILED_POLLS,
         /** Each event causes a reconcile, and each apply a comparison. */
         NO_SHORTCUTS
     }
@@ -111,6 +112,11 @@ public record EngineSettings(
 
     boolean has(Kind<?, ?> kind, Flag flag) {
         return flags.getOrDefault(KindRef.of(kind), Set.of()).contains(flag);
+    }
+
+    /** Tells whether the polls of a kind are treated like steps. */
+    boolean requiresPolls(Kind<?, ?> kind) {
+        return rules.requiresPolls() && !has(kind, Flag.EXPECTS_FAILED_POLLS);
     }
 
     public LeaseScope scope() {

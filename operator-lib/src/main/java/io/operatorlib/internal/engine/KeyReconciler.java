@@ -13,6 +13,7 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
+import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
@@ -79,6 +80,7 @@ final class KeyReconciler<S, T> {
     private final StatusWriter<S, T> status;
     private final VerifiedApplies verified;
     private final PreservedValues preserved;
+    private final MissingAnswers answers;
     private final boolean skipsUnreadChanges;
 
     KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state) {
@@ -107,6 +109,7 @@ final class KeyReconciler<S, T> {
                 context.managers,
                 context.applier(controller),
                 context.settings.rules());
+        this.answers = context.settings.requiresPolls(kind) ? MissingAnswers.of(controller) : MissingAnswers.IGNORED;
         this.preserved = new PreservedValues(writer);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
         var form = new StatusForm(kind, context.settings.has(kind, EngineSettings.Flag.PLAIN_STATUS));
@@ -118,7 +121,8 @@ final class KeyReconciler<S, T> {
                 context.caches,
                 writer,
                 scheduler,
-                context.settings.of(kind).readyDespite());
+                context.settings.of(kind).readyDespite(),
+                answers);
     }
 
     private static <S, T> PlanExecutor<S, T> createExecutor(
@@ -306,8 +310,9 @@ final class KeyReconciler<S, T> {
         }
         Instant now = scheduler.now();
         // a plan that waits is reported like one that has failed, but the awaited change takes the place of a retry
-        Optional<Failure> unfinished =
-                executed.end() instanceof End.Failed failed ? Optional.of(failed.failure()) : ended.waiting();
+        Optional<Failure> unfinished = executed.end() instanceof End.Failed failed
+                ? Optional.of(failed.failure())
+                : ended.waiting().or(() -> answers.findFailed(from.seen()));
         Outcome outcome = unfinished.isPresent()
                 ? state.outcomes.failed(from.key(), unfinished.get(), now)
                 : state.outcomes.done(from.key());

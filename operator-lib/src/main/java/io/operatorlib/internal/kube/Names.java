@@ -44,7 +44,7 @@ public final class Names {
     }
 
     /** Demands the part of a qualified name that follows the slash. */
-    static void requireWord(String what, String name) {
+    public static void requireWord(String what, String name) {
         if (name.length() > LONGEST_LABEL || !WORD.matcher(name).matches()) {
             throw invalid(what, name, "letters, digits, '-', '_' and '.'", LONGEST_LABEL);
         }

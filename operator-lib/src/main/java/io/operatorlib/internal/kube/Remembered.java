@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 public final class Remembered {
     public static final String PREFIX = "remembered.operatorlib.io/";
 
+    /** Of the annotations on claims: see {@link io.operatorlib.ClaimMark}. */
+    public static final String MARK_PREFIX = "done.operatorlib.io/";
+
     /** All annotations of an object share 256 KiB, and each watch event carries them. */
-    private static final int LONGEST_VALUE = 4096;
+    public static final int LONGEST_VALUE = 4096;
 
     private static final int LONGEST_KEY = 63;
     private static final int HASH_DIGITS = 8;
@@ -48,6 +51,11 @@ public final class Remembered {
     /** The key under which the library remembers something about a child. */
     public static String keyOf(String topic, ResourceKey child) {
         return hashed(topic + "." + child.name(), child.namespace() + "/" + child.name());
+    }
+
+    /** The key of the UIDs of the claims for which one value of a record counts. */
+    public static String keyOfClaims(String record, String value) {
+        return hashed("child.claims", record + "=" + value);
     }
 
     /** The beginning of a name and the hash of an identity, in at most 63 characters. */

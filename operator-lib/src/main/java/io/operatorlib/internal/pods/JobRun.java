@@ -3,17 +3,21 @@ package io.operatorlib.internal.pods;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.fields.SpecComparison;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.CleanupRecords;
 import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -31,21 +35,28 @@ public final class JobRun {
     /** The topics of the values that a resource remembers about a Job. */
     public static final List<String> TOPICS = List.of(SUCCESS, ORDER);
 
+    /** The annotations that say for what a Job was created. They stay as they are when another resource adopts the Job. */
+    public static final List<String> ORIGIN =
+            List.of(Revision.ANNOTATION, Revision.SUBMITTED, JobOnClaims.CLAIMS, PendingMark.ANNOTATION);
+
     private final Observed<?, ?> seen;
+    private final Rules rules;
     private final V1Job desired;
-    private final Revision revision;
-    private final Optional<? extends KubernetesObject> live;
-    private final String success;
+    final Revision revision;
+    final Optional<? extends KubernetesObject> live;
+    final String success;
     private final String order;
 
     /** Takes the desired Job with its annotation, and the observed one. */
     public JobRun(
             Observed<?, ?> seen,
+            Rules rules,
             UnaryOperator<String> keyOfTopic,
             V1Job desired,
             Revision revision,
             Optional<? extends KubernetesObject> live) {
         this.seen = seen;
+        this.rules = rules;
         this.desired = desired;
         this.revision = revision;
         this.live = live;
@@ -63,14 +74,22 @@ public final class JobRun {
             return hasSucceeded() ? WorkloadProgress.SUCCEEDED : WorkloadProgress.NOT_BEGUN;
         }
         KubernetesObject job = live.get();
-        if (!revision.isIn(job, desired)) {
+        if (isSuperseded(job)) {
+            return WorkloadProgress.NOT_BEGUN;
+        }
+        if (!hasInput(job)) {
             return !hasUnknownInput(job)
                     ? WorkloadProgress.NOT_BEGUN
                     : WorkloadProgress.NOT_BEGUN.needing(
                             "the Job has another spec, and does not record its input. Delete it to run the desired one, or annotate it with "
                                     + Revision.ANNOTATION + "=" + revision.written() + " if it has done that work");
         }
-        WorkloadProgress own = hasSucceeded() ? WorkloadProgress.SUCCEEDED : read(job);
+        return hasSucceeded() ? WorkloadProgress.SUCCEEDED : describe(job);
+    }
+
+    /** The progress of a Job with the desired input. */
+    WorkloadProgress describe(KubernetesObject job) {
+        WorkloadProgress own = read(job);
         boolean idle = own.state() == WorkloadProgress.State.UNDER_WAY
                 && Json.number(0, Codec.SHARED.encodeObject(job), "status", "ready") == 0;
         return idle && !revision.ofSpec() && !Revision.wasCreatedFrom(job, desired)
@@ -80,13 +99,14 @@ public final class JobRun {
 
     /** Adds the next steps to a plan. */
     public <T> Plan<T> addTo(Plan<T> plan) {
-        V1JobSpec spec = Objects.requireNonNull(
-                desired.getSpec(), () -> "Job " + desired.getMetadata().getName() + " has no spec");
         if (live.isEmpty()) {
-            return hasSucceeded() ? rememberOrder(plan, seen.remembered(success).orElseThrow()) : create(plan, spec);
+            return hasSucceeded() ? rememberOrder(plan, seen.remembered(success).orElseThrow()) : create(plan);
         }
         KubernetesObject job = live.get();
-        if (!revision.isIn(job, desired)) {
+        if (isSuperseded(job)) {
+            return plan.delete(job, DeletionPropagation.FOREGROUND);
+        }
+        if (!hasInput(job)) {
             return hasUnknownInput(job) ? plan.keep(desired) : unfinished(remove(plan, job));
         }
         if (Revision.of(job).isEmpty()) {
@@ -97,17 +117,47 @@ public final class JobRun {
             return plan.keep(job);
         }
         Plan<T> done = rememberOrder(plan, revision.written()).remember(success, revision.written());
-        Integer ttl = spec.getTtlSecondsAfterFinished();
-        return ttl == null ? done.keep(job) : done.patch(job, Map.of("spec", Map.of("ttlSecondsAfterFinished", ttl)));
+        return expire(
+                hasEarlierRecord()
+                        ? done.remember(
+                                CleanupRecords.keyOfRenewal(success),
+                                seen.meta().uid())
+                        : done,
+                job);
     }
 
-    private <T> Plan<T> create(Plan<T> plan, V1JobSpec spec) {
-        var job = new V1Job().metadata(desired.getMetadata()).spec(spec);
-        if (spec.getTtlSecondsAfterFinished() != null) {
-            job.spec(Codec.SHARED
-                    .decode(V1JobSpec.class, Codec.SHARED.encode(spec))
-                    .ttlSecondsAfterFinished(null));
+    /** Gives a Job its TTL, once its success is stored. */
+    <T> Plan<T> expire(Plan<T> plan, KubernetesObject job) {
+        Integer ttl = spec().getTtlSecondsAfterFinished();
+        return ttl == null ? plan.keep(job) : plan.patch(job, Map.of("spec", Map.of("ttlSecondsAfterFinished", ttl)));
+    }
+
+    private V1JobSpec spec() {
+        return Objects.requireNonNull(
+                desired.getSpec(), () -> "Job " + desired.getMetadata().getName() + " has no spec");
+    }
+
+    /** The Job to create: without its TTL, and with further annotations. */
+    V1Job build(Map<String, String> annotations) {
+        var meta = Codec.SHARED.decode(V1ObjectMeta.class, Codec.SHARED.encode(desired.getMetadata()));
+        var all = new TreeMap<>(Objects.requireNonNull(meta.getAnnotations()));
+        all.putAll(annotations);
+        if (rules.replacesFailedJobs() && !revision.ofSpec()) {
+            all.put(Revision.SUBMITTED, Revision.hashSubmitted(desired)); // no comparison would notice a removed field
         }
+        if (isFreshCleanup()) {
+            all.put(CleanupRecords.ANNOTATION, seen.meta().uid());
+        }
+        var job = new V1Job().metadata(meta.annotations(all)).spec(spec());
+        return spec().getTtlSecondsAfterFinished() == null
+                ? job
+                : job.spec(Codec.SHARED
+                        .decode(V1JobSpec.class, Codec.SHARED.encode(spec()))
+                        .ttlSecondsAfterFinished(null));
+    }
+
+    private <T> Plan<T> create(Plan<T> plan) {
+        V1Job job = build(Map.of());
         if (seen.remembered(success).isEmpty()) {
             return plan.forget(success).apply(job); // unit tests of reconcilers expect these two steps
         }
@@ -145,11 +195,40 @@ public final class JobRun {
         return seen.remembered(order).isPresent() ? plan.forget(order) : plan;
     }
 
+    boolean hasInput(KubernetesObject job) {
+        return revision.isIn(job, desired);
+    }
+
+    /** Tells whether a Job has to make way for a new one, and leaves no record. */
+    private boolean isSuperseded(KubernetesObject job) {
+        boolean precedesCleanup = isFreshCleanup()
+                && !Revision.readAnnotation(job, CleanupRecords.ANNOTATION)
+                        .equals(Optional.of(seen.meta().uid()));
+        return !hasSucceeded() && (precedesCleanup || isCorrected(job));
+    }
+
+    /** Tells whether a Job has failed, and the plan has another spec for the same text. */
+    boolean isCorrected(KubernetesObject job) {
+        return rules.replacesFailedJobs()
+                && !revision.ofSpec()
+                && read(job).state() == WorkloadProgress.State.FAILED
+                && !Revision.wasCreatedFrom(job, desired);
+    }
+
+    private boolean isFreshCleanup() {
+        return seen.deleting() && rules.startsCleanupsAfresh();
+    }
+
+    private boolean hasEarlierRecord() {
+        return isFreshCleanup() && CleanupRecords.isEarlier(success, seen.meta(), seen::remembered);
+    }
+
     private boolean hasSucceeded() {
-        return seen.remembered(success)
-                .filter(hash ->
-                        revision.is(hash) || seen.remembered(order).equals(Optional.of(hash + "=" + revision.normal())))
-                .isPresent();
+        return !hasEarlierRecord()
+                && seen.remembered(success)
+                        .filter(hash -> revision.is(hash)
+                                || seen.remembered(order).equals(Optional.of(hash + "=" + revision.normal())))
+                        .isPresent();
     }
 
     /** Running such a Job again could repeat an import, and counting it could skip a migration. */
@@ -157,7 +236,7 @@ public final class JobRun {
         return !revision.ofSpec() && Revision.of(job).isEmpty();
     }
 
-    private static WorkloadProgress read(KubernetesObject job) {
+    static WorkloadProgress read(KubernetesObject job) {
         return WorkloadProgress.of("Job", Codec.SHARED.encodeObject(job));
     }
 }

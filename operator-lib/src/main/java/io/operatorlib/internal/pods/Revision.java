@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.internal.engine.fields.LiveOrder;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.fields.SpecComparison;
@@ -25,7 +26,10 @@ import java.util.function.BiFunction;
 public record Revision(String written, String planned, String normal, boolean ofSpec) {
     public static final String ANNOTATION = "operatorlib.io/revision";
 
-    /** On a Job that an admission webhook has changed: the hash of the spec that the operator has sent. */
+    /** A label with the revision that has been complete. An annotation would raise the generation of a Deployment. */
+    public static final String COMPLETED = "operatorlib.io/completed-revision";
+
+    /** On a Job: the hash of the spec that the operator has sent. An admission webhook may have changed the spec since. */
     public static final String SUBMITTED = "operatorlib.io/submitted-spec";
 
     /** The revision of a text. */
@@ -84,15 +88,29 @@ public record Revision(String written, String planned, String normal, boolean of
 
     /** Tells whether a Job was created with the desired spec, whatever an admission webhook has made of it. */
     static boolean wasCreatedFrom(KubernetesObject live, KubernetesObject desired) {
-        return Optional.ofNullable(live.getMetadata().getAnnotations())
-                .map(all -> all.get(SUBMITTED))
+        return readAnnotation(live, SUBMITTED)
                 .map(hash -> hash.equals(hashSubmitted(desired)))
                 .orElseGet(() -> hasSpec(live, desired));
     }
 
     /** The annotation of a workload. */
     public static Optional<String> of(KubernetesObject workload) {
-        return Optional.ofNullable(workload.getMetadata().getAnnotations()).map(all -> all.get(ANNOTATION));
+        return readAnnotation(workload, ANNOTATION);
+    }
+
+    static Optional<String> readAnnotation(KubernetesObject object, String name) {
+        return Optional.ofNullable(object.getMetadata().getAnnotations()).map(all -> all.get(name));
+    }
+
+    /** Tells whether a workload has been complete with this input, whatever has become of its pods since. */
+    public boolean wasCompleteIn(KubernetesObject live) {
+        V1ObjectMeta meta = live.getMetadata();
+        return meta.getDeletionTimestamp() == null
+                && of(live).filter(this::is).isPresent()
+                && Optional.ofNullable(meta.getLabels())
+                        .map(all -> all.get(COMPLETED))
+                        .filter(this::is)
+                        .isPresent();
     }
 
     /** Tells whether a stored hash is of this input. */

@@ -173,7 +173,7 @@ public record WorkloadProgress(State state, String message, List<String> needs) 
                 .findFirst();
     }
 
-    private static WorkloadProgress underWay(String message) {
+    public static WorkloadProgress underWay(String message) {
         return new WorkloadProgress(State.UNDER_WAY, message);
     }
 }

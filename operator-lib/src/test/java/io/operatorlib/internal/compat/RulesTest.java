@@ -25,4 +25,12 @@ class RulesTest {
                         .findOverride())
                 .isEmpty();
     }
+
+    @Test
+    void theLatestDefaultsIgnoreTheVariable() {
+        var rules = Rules.resolve(Defaults.V0_4, Map.of(FormerBehavior.VARIABLE, "765abb2c,f42bc985,0.2.0"));
+
+        assertThat(FormerBehavior.values()).noneMatch(rules::keeps);
+        assertThat(rules.findOverride().orElseThrow()).contains("Java names");
+    }
 }

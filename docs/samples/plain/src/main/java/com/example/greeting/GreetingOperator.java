@@ -31,7 +31,7 @@ public final class GreetingOperator {
 
     static Operator operator() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_3)
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(GREETING))
                 .controller(Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingOperator::reconcile));
     }

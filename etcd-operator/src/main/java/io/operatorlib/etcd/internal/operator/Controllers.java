@@ -67,11 +67,13 @@ public final class Controllers {
     /** Volume claims can outlive their cluster, so they are watched rather than owned. */
     public static final ControllerOptions CLUSTER_OPTIONS = ControllerOptions.of(ClusterSpec.KIND)
             .watchesWithinNamespace()
+            .expectsFailedPolls()
             .readyDespite(CertificateIssuer::lacksRoomForReserve)
             .plansMay(V1PersistentVolumeClaim.class, "create", "patch", "delete");
 
     /** A CronJob owns the Jobs that it starts, so all Jobs are watched rather than owned. */
     public static final ControllerOptions BACKUP_OPTIONS = ControllerOptions.of(BackupSpec.KIND)
+            .expectsFailedPolls()
             .plansMay(V1Job.class, "create", "patch", "delete")
             .plansMay(V1Deployment.class, "get", "create", "patch", "delete")
             .plansMay(V1Pod.class, "create", "patch");

@@ -119,7 +119,7 @@ class EtcdExpiryTest {
                             sim,
                             role,
                             etcd -> Operator.named("etcd-operator")
-                                    .defaults(Defaults.V0_3)
+                                    .defaults(Defaults.V0_4)
                                     .crd(CustomResources.CLUSTERS_TODAY)
                                     .controller(Controllers.clusters(etcd).reconcile(this::plan)))
                     .withBudgets();

@@ -13,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
@@ -22,6 +23,7 @@ import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
@@ -30,6 +32,7 @@ import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
@@ -37,8 +40,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A simulated cluster with an operator for the kind App. Pods with the image {@code broken} fail, and so does the call {@code fail}. */
 final class Apps implements AutoCloseable {
@@ -54,14 +59,16 @@ final class Apps implements AutoCloseable {
 
     final Sim sim = Sim.seeded(1);
     final List<String> calls = new ArrayList<>();
+    final Set<String> brokenImages = new HashSet<>(Set.of("broken"));
     final SimCluster cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+    private final List<OperatorEnvironment> environments = new ArrayList<>();
     private final List<Operator> releases = new ArrayList<>();
     private final List<RunningOperator> processes = new ArrayList<>();
 
     Apps() {
         sim.allowRepeatedEffects();
         SimulatedWorkloads.addTo(
-                cluster, pod -> "broken".equals(pod.getContainers().get(0).getImage()));
+                cluster, pod -> brokenImages.contains(pod.getContainers().get(0).getImage()));
         cluster.collectGarbage();
     }
 
@@ -98,7 +105,10 @@ final class Apps implements AutoCloseable {
         }
         releases.add(operator.options(options));
         if (releases.size() == 1) {
-            cluster.operator(ports -> processes.add(Iterables.getLast(releases).start(ports.environment())));
+            cluster.operator(ports -> {
+                environments.add(ports.environment());
+                processes.add(Iterables.getLast(releases).start(Iterables.getLast(environments)));
+            });
         } else {
             sim.crash();
         }
@@ -138,6 +148,14 @@ final class Apps implements AutoCloseable {
     void create(JsonObject export) {
         cluster.create(PATH, export.toString());
         settle();
+    }
+
+    MeterRegistry meters() {
+        return Iterables.getLast(environments).meterRegistry();
+    }
+
+    Scheduler scheduler() {
+        return Iterables.getLast(environments).scheduler();
     }
 
     void settle() {

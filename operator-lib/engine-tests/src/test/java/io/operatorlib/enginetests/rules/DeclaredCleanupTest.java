@@ -14,6 +14,7 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
@@ -250,5 +251,25 @@ class DeclaredCleanupTest {
 
         assertThat(apps.exists("a")).isFalse();
         assertThat(apps.eventReasons()).contains("StepSkipped");
+    }
+
+    @Test
+    void readyNamesTheStepForWhichTheCleanupWaitsNow() {
+        apps.start(
+                Defaults.V0_3,
+                controller()
+                        .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")))
+                        .cleanup(
+                                FINALIZER,
+                                seen -> Plan.<Apps.Status>withoutStatus()
+                                        .applyAndWait(job(seen, "dump"))
+                                        .waitUntil(false, "the audit has ended")));
+        apps.declare("a", "");
+
+        apps.delete("a");
+
+        assertThat(apps.condition("a", "Ready"))
+                .startsWith("Unknown NotReconciled")
+                .contains("the audit has ended");
     }
 }

@@ -1,23 +1,31 @@
 package io.operatorlib.enginetests.rules;
 
+import static io.operatorlib.enginetests.rules.Apps.controller;
 import static io.operatorlib.enginetests.rules.Apps.login;
+import static io.operatorlib.enginetests.rules.Apps.map;
 import static io.operatorlib.enginetests.rules.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
+import io.operatorlib.Defaults;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.internal.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rotation and the lifetime of generated Secrets. */
 class SecretRulesTest {
@@ -142,5 +150,60 @@ class SecretRulesTest {
 
         apps.declare("a", "retained");
         assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void theOldRulesReportARotationOfASuppliedSecretAndRunTheOtherSteps() {
+        apps.start(Defaults.V0_2, controller().reconcile(seen -> {
+            String request = seen.spec().text();
+            var plan = seen.owned(V1Secret.class, "a-login")
+                    .filter(any -> !seen.remembered("rotation").orElse(request).equals(request))
+                    .map(plan()::delete)
+                    .orElse(plan());
+            return plan.generate(login(seen))
+                    .remember("rotation", request)
+                    .apply(map(seen, request))
+                    .prune();
+        }));
+        apps.cluster.create("/api/v1/namespaces/default/secrets", """
+                {"metadata": {"name": "a-login"}, "stringData": {"password": "by-hand"}}""");
+        apps.declare("a", "none");
+
+        apps.declare("a", "leak");
+
+        assertThat(apps.reconciled("a")).startsWith("False SecretProtected");
+        assertThat(Json.text(apps.get("a"), "metadata", "annotations", "remembered.operatorlib.io/rotation"))
+                .isEqualTo("none");
+        assertThat(apps.readSecret("a-login", "password")).isEqualTo("by-hand");
+        assertThat(apps.has(V1ConfigMap.class, "a-leak") && !apps.has(V1ConfigMap.class, "a-none"))
+                .isTrue();
+        apps.declare("a", "none");
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, True", "true, False AlreadyExists"})
+    void theOldRulesLeaveTheLabelsOfASharedSecretToItsHolder(boolean valuesDiffer, String reconciled) {
+        apps.start(Defaults.V0_2, controller().reconcile(seen -> {
+            var shared = new V1Secret()
+                    .metadata(seen.ownedMeta("cookie")
+                            .putLabelsItem("release", seen.spec().text()))
+                    .putStringDataItem("user", valuesDiffer ? seen.spec().text() : "admin");
+            return plan().generate(GeneratedSecret.of(shared)
+                    .password("key")
+                    .retained()
+                    .synced());
+        }));
+        apps.declare("first", "1");
+
+        apps.declare("second", "2");
+
+        assertThat(apps.reconciled("second")).startsWith(reconciled);
+        assertThat(apps.cluster
+                        .get(V1Secret.class, "cookie")
+                        .orElseThrow()
+                        .getMetadata()
+                        .getLabels())
+                .containsEntry("release", "1");
     }
 }

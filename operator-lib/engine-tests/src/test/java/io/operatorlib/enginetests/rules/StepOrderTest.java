@@ -9,15 +9,18 @@ import static io.operatorlib.enginetests.rules.Apps.plan;
 import static io.operatorlib.enginetests.rules.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Condition;
 import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
+import java.util.ArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -158,7 +161,32 @@ class StepOrderTest {
 
         apps.declare("a", "");
 
-        assertThat(apps.reconciled("a")).startsWith("False").contains("add .defaults(Defaults.V0_3)");
+        assertThat(apps.reconciled("a")).startsWith("False").contains("add .defaults(Defaults.V0_4)");
         assertThat(apps.has(V1ConfigMap.class, "a-new")).isFalse();
+    }
+
+    @Test
+    void aValueWaitsAlthoughItsKeyLooksLikeOneOfTheLibrary() {
+        apps.start(seen -> plan().apply(job(seen, "broken")).remember("job.import-20270101", "done"));
+
+        apps.declare("a", "");
+
+        assertThat(apps.get("a").toString()).doesNotContain("job.import-20270101");
+        assertThat(apps.reconciled("a")).startsWith("False Waiting");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"awaited, true", "wait, true", "fail, false", "invalid, false"})
+    void theOutcomeTellsWaitingFromFailing(String step, boolean waiting) {
+        var outcomes = new ArrayList<Outcome>();
+        apps.start(seen -> {
+            outcomes.add(seen.lastOutcome());
+            return addAll(plan(), seen, step);
+        });
+
+        apps.declare("a", "");
+        apps.declare("a", "again");
+
+        assertThat(((Outcome.Failed) Iterables.getLast(outcomes)).waiting()).isEqualTo(waiting);
     }
 }

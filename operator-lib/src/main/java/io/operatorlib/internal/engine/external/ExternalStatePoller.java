@@ -20,6 +20,7 @@ import io.operatorlib.internal.engine.plan.ActionListener;
 import io.operatorlib.internal.engine.plan.PlannedAction;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -66,18 +67,24 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private final LastOutcomes outcomes;
     private final Consumer<ResourceKey> changed;
     private final Consumer<ResourceKey> sameAfterAction;
-    private final ExternalStateTable table = new ExternalStateTable();
+    private final PollMonitor monitor;
+    private final ExternalStateTable table;
     private final RepeatedActions repeatedActions = new RepeatedActions();
     private final Scheduler.Gate gate;
     private volatile boolean stopped;
 
+    /** @param retries the delays after failed polls; empty if those keep their interval */
     public ExternalStatePoller(
             Controller<S, T> controller,
             Scheduler scheduler,
             Observer<S, T> observer,
             LastOutcomes outcomes,
             Consumer<ResourceKey> changed,
-            Consumer<ResourceKey> sameAfterAction) {
+            Consumer<ResourceKey> sameAfterAction,
+            PollMonitor monitor,
+            Optional<Backoff> retries) {
+        this.monitor = monitor;
+        this.table = new ExternalStateTable(retries, this::report);
         Lookup.findPolled(controller).forEach(observation -> {
             observations.put(observation.type(), observation);
             if (!(DeprecatedTypes.sourceOf(observation) instanceof ReferencedObjects<?, ?, ?, ?>)) {
@@ -100,6 +107,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     public void stop() {
         stopped = true;
+        monitor.close();
         gate.open();
     }
 
@@ -195,6 +203,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     public void forget(ResourceKey key) {
         observations.keySet().forEach(type -> table.forget(new Slot(key, type)));
         repeatedActions.forget(key);
+        monitor.forget(key);
     }
 
     /**
@@ -355,6 +364,12 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             listener.polled(controller.kind().kind() + " " + slot.key(), slot.type(), state.state(), interval);
         }
         ended(poll, state, interval);
+    }
+
+    private void report(Slot slot, Polled result) {
+        if (!stopped) { // a stop interrupts the polls
+            monitor.ended(slot, result);
+        }
     }
 
     private void reportException(Slot slot, @Nullable Cause cause, @Nullable Observed<S, T> seen) {

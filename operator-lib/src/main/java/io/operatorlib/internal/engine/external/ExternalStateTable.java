@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * action on the resource makes its state unknown. The result of a poll that is in flight at that moment is discarded.
  * The next poll begins as soon as the action has ended, or after a growing delay while actions change no state of the
  * resource. If a poll exceeds its deadline, the state is unknown and a late result is ignored. A slot is due early
- * after an external event, an edit of the spec, or a change of another input.
+ * after an external event, an edit of the spec, a change of another input, or a failure.
  *
  * <p><b>Guarantees.</b> A known state comes from a poll that began after the last action had ended. The result of a poll is
  * shown only with the spec that the poll has seen. At most one poll of
@@ -53,7 +54,15 @@ final class ExternalStateTable {
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
     private final Set<Poll> inFlight = new LinkedHashSet<>();
+    private final Optional<Backoff> retries;
+    private final BiConsumer<Slot, Polled> listener;
     private int stuck;
+
+    /** @param listener gets each result that counts */
+    ExternalStateTable(Optional<Backoff> retries, BiConsumer<Slot, Polled> listener) {
+        this.retries = retries;
+        this.listener = listener;
+    }
 
     /** One type of external state of one resource. */
     record Slot(ResourceKey key, Class<?> type) {}
@@ -111,6 +120,7 @@ final class ExternalStateTable {
         private long actions;
         private int ineffectiveActions; // in a row, each with a poll between them
         private int polls; // since the last action
+        private long failures; // of polls, in a row
         private boolean showsEffect;
         private boolean reports; // the next poll causes a reconcile whatever it finds
         private long began; // of the last poll that has ended
@@ -323,6 +333,14 @@ final class ExternalStateTable {
         }
         long next = entry.ended + interval.toNanos();
         dueUnlessInFlight(entry, slot, next - now < 0 ? now : next);
+        retryEarly(entry, slot);
+    }
+
+    private void retryEarly(Entry entry, Slot slot) {
+        if (entry.failures > 0 && entry.poll == null && !entry.acting) {
+            retries.ifPresent(backoff -> due.putIfEarlier(
+                    slot, entry.ended + backoff.delay(entry.failures).toNanos()));
+        }
     }
 
     /** Begins the next poll that is due, unless too many are in flight. */
@@ -424,6 +442,9 @@ final class ExternalStateTable {
         boolean sameAgain = entry.shown.equals(AFTER_ACTION) && state.equals(entry.before);
         entry.shown = state;
         entry.spec = poll.spec;
+        entry.failures = state.isError() ? entry.failures + 1 : 0;
+        retryEarly(entry, poll.slot);
+        listener.accept(poll.slot, state);
         if (!entry.refreshReports) {
             entry.editedAt = null;
         }

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,9 +74,10 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
                 JsonObject removable = updated.deepCopy();
                 removable.keySet().removeAll(left.keySet());
                 if (entry.isEmpty() && whole && Json.at(live, "metadata", "annotations", GENERATED_KEYS) == null) {
-                    applied = ManagedFields.union(
-                            applied, ManagedFields.without(removable, ManagedFields.path(FINALIZERS)));
-                    left = ManagedFields.union(left, finalizers(updated));
+                    JsonObject marks = marks(updated);
+                    JsonObject kept = ManagedFields.union(ManagedFields.path(FINALIZERS), marks);
+                    applied = ManagedFields.union(applied, ManagedFields.without(removable, kept));
+                    left = ManagedFields.union(left, ManagedFields.union(finalizers(updated), marks));
                 } else {
                     left = ManagedFields.union(left, ManagedFields.without(removable, dropped));
                 }
@@ -112,6 +114,14 @@ public record FieldTakeover(JsonObject desired, String applier, String updater, 
 
     private boolean sameVersion(JsonObject entry) {
         return Json.text(entry, "apiVersion").equals(Json.text(desired, "apiVersion"));
+    }
+
+    /** Without its marks, a claim would get its imports again. */
+    private static JsonObject marks(JsonObject fields) {
+        return Json.object(fields, "f:metadata", "f:annotations").keySet().stream()
+                .filter(name -> name.startsWith("f:" + Remembered.MARK_PREFIX))
+                .map(name -> ManagedFields.path(List.of("f:metadata", "f:annotations", name)))
+                .reduce(new JsonObject(), ManagedFields::union);
     }
 
     static JsonObject finalizers(JsonObject fields) {

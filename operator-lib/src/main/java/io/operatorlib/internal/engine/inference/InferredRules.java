@@ -12,6 +12,7 @@ import io.operatorlib.internal.engine.plan.PlanTree;
 import io.operatorlib.internal.kube.Remembered;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -69,9 +70,10 @@ final class InferredRules<S, T> implements PlanRules {
         for (Node node : run.tree().findAll(Node.class)) {
             if (node instanceof Node.Workload
                     || node instanceof Node.Wait
+                    || node instanceof Node.OnClaims
                     || (node instanceof Node.Action action && action.record().isPresent())) {
                 throw new IllegalArgumentException(
-                        "applyAndWait, waitUntil and runOnce need newer rules: add .defaults(Defaults.V0_3) to the operator");
+                        "applyAndWait, waitUntil, runOnce and marks on claims need newer rules: add .defaults(Defaults.V0_4) to the operator");
             }
         }
     }
@@ -116,7 +118,7 @@ final class InferredRules<S, T> implements PlanRules {
     private List<Node> rewrite(List<Node> nodes, List<Node> following, Sequence sequence) {
         var result = new ArrayList<Node>();
         for (int i = 0; i < nodes.size(); i++) {
-            Node node = nodes.get(i);
+            Node node = findOwnValue(nodes.get(i)).orElse(nodes.get(i));
             List<Node> rest = nodes.subList(i, nodes.size());
             if (node instanceof Node.Leaf leaf) {
                 Supplier<List<Step>> undone = () -> listSteps(
@@ -144,6 +146,14 @@ final class InferredRules<S, T> implements PlanRules {
             }
         }
         return result;
+    }
+
+    /** A rollout adds its steps to the plan itself here, so only their keys tell its values from those of the reconciler. */
+    private static Optional<Node> findOwnValue(Node node) {
+        return node instanceof Node.Value value
+                        && Remembered.isAboutChild(value.step().key())
+                ? Optional.of(new Node.Write(value.step(), true))
+                : Optional.empty();
     }
 
     private List<Node> rewriteIndependent(List<Node> nodes, Sequence outer) {

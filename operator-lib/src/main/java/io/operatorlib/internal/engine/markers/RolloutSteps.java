@@ -10,9 +10,16 @@ import java.util.List;
  *
  * @param workload has the kind, the namespace, the name and the spec
  * @param steps none for a Job that has succeeded and is gone
+ * @param complete whether the step is done
  * @param progress a message for people
  * @param awaited whether all later steps wait until the rollout is complete
+ * @param marks those that the Job writes, one for each claim
  */
 public record RolloutSteps(
-        KubernetesObject workload, List<Step> steps, boolean complete, String progress, boolean awaited)
+        KubernetesObject workload,
+        List<Step> steps,
+        boolean complete,
+        String progress,
+        boolean awaited,
+        List<String> marks)
         implements ExternalAction {}

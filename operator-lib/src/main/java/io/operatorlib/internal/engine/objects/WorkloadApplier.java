@@ -23,6 +23,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.pods.HeldPods;
+import io.operatorlib.internal.pods.JobRun;
 import io.operatorlib.internal.pods.PodAccess;
 import io.operatorlib.internal.pods.Revision;
 import io.operatorlib.internal.pods.WorkloadProgress;
@@ -73,7 +74,8 @@ public final class WorkloadApplier<S, T> {
             boolean created = objects.apply(attempt, job, desired, live, from);
             writer.unstable().ran(attempt.key(), desired, attempt.began());
             attempt.result(desired.target())
-                    .filter(stored -> !SpecComparison.matches(desired.json(), stored))
+                    .filter(stored -> Json.at(stored, "metadata", "annotations", Revision.SUBMITTED) == null
+                            && !SpecComparison.matches(desired.json(), stored))
                     .ifPresent(stored -> recordSubmitted(attempt, desired.target(), Json.uid(stored), job));
             return created;
         }
@@ -81,14 +83,15 @@ public final class WorkloadApplier<S, T> {
             return objects.apply(attempt, job, desired, live, from);
         }
         JsonObject annotations = Json.object(desired.json(), "metadata", "annotations");
-        JsonElement input = Json.at(live.get(), "metadata", "annotations", Revision.ANNOTATION);
         LiveOrder.keep(desired.json(), live.get());
         if (!SpecComparison.matches(desired.json(), live.get())) {
             desired.json().add("spec", Json.object(live.get(), "spec").deepCopy());
         }
-        annotations.remove(Revision.ANNOTATION);
-        if (input != null) {
-            annotations.add(Revision.ANNOTATION, input);
+        for (String name : JobRun.ORIGIN) {
+            JsonElement stored = Json.at(live.get(), "metadata", "annotations", name);
+            if (annotations.remove(name) != null && stored != null) {
+                annotations.add(name, stored);
+            }
         }
         if (objects.apply(attempt, job, desired, live, from)) {
             throw new StaleObservationException(desired.target() + " has been adopted, and is not observed yet");

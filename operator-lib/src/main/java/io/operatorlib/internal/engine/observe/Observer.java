@@ -48,6 +48,7 @@ public final class Observer<S, T> {
     private final SelectedNamespaces namespaces;
     private final KubeClient client;
     private final Scheduler scheduler;
+    private final Rules rules;
     private final UnownedSecrets secrets;
     private final IncompleteReads incompleteReads;
     private final List<Controller.Observation<S, T, ?>> polled;
@@ -70,6 +71,7 @@ public final class Observer<S, T> {
         this.namespaces = namespaces;
         this.client = client;
         this.scheduler = scheduler;
+        this.rules = rules;
         this.polled = Lookup.findPolled(controller);
         this.secrets = new UnownedSecrets(controller, caches, client);
         controller.watched().forEach(each -> watched.add(watching(each)));
@@ -260,6 +262,7 @@ public final class Observer<S, T> {
         Kind<S, T> kind = controller.kind();
         Resource<S, T> resource = reader.resource(kind, stored, object);
         var builder = Observed.of(kind, resource)
+                .defaults(rules.selected())
                 .lastOutcome(lastOutcome)
                 .now(scheduler.now())
                 .nonce(scheduler.random().nextLong());

@@ -48,6 +48,11 @@ public record Polled(ExternalState<?> state, @Nullable Cause cause) {
         return !isKnown() && !isPending();
     }
 
+    /** Tells whether the poll has got no answer. That an object does not exist is an answer. */
+    public boolean isError() {
+        return hasFailed() && (cause == null || cause.type() != Cause.Type.NOT_FOUND);
+    }
+
     private List<Object> kindOfCause() {
         if (cause == null) {
             return List.of();

@@ -2,7 +2,9 @@ package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Step;
+import io.operatorlib.internal.kube.CleanupRecords;
 import io.operatorlib.internal.kube.Remembered;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,7 +16,9 @@ import java.util.Optional;
 record ActionRecord(PlanRun<?, ?> run, Step.Remember value) {
 
     boolean isDone() {
-        return run.isStored(value) && read(begunKey()).map(hash()::equals).orElse(true);
+        return run.isStored(value)
+                && !precedesCleanup()
+                && read(begunKey()).map(hash()::equals).orElse(true);
     }
 
     void begin() throws Exception {
@@ -25,9 +29,27 @@ record ActionRecord(PlanRun<?, ?> run, Step.Remember value) {
 
     void complete() throws Exception {
         store(run, value);
+        if (precedesCleanup()) {
+            store(run, renewal());
+        }
         if (read(begunKey()).isPresent()) {
             store(run, new Step.Remember(begunKey(), null));
         }
+    }
+
+    /** The values that the success of the action is yet to store. */
+    List<Step.Remember> findValues() {
+        return precedesCleanup() ? List.of(value, renewal()) : List.of(value);
+    }
+
+    private boolean precedesCleanup() {
+        return run.rules().startsCleanupsAfresh()
+                && CleanupRecords.isEarlier(value.key(), run.from().meta(), this::read);
+    }
+
+    private Step.Remember renewal() {
+        return new Step.Remember(
+                CleanupRecords.keyOfRenewal(value.key()), run.from().meta().uid());
     }
 
     private static <S, T> void store(PlanRun<S, T> run, Step.Remember step) throws Exception {

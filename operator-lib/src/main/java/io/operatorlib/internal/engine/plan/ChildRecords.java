@@ -93,7 +93,10 @@ final class ChildRecords {
     boolean forget(ReconcileAttempt attempt, ObjectRef child, Snapshot<?, ?> from) {
         var keys = new ArrayList<>(List.of(keyOf(child, from)));
         for (String topic : child.kind().equals(JOBS) ? JobRun.TOPICS : List.of("secret")) {
-            keys.add(objects.keyOf(topic, child.key(), from));
+            String record = objects.keyOf(topic, child.key(), from);
+            keys.add(record);
+            objects.remembered(attempt, record, from)
+                    .ifPresent(value -> keys.add(Remembered.keyOfClaims(record, value)));
         }
         return objects.memory().forget(attempt, keys, from);
     }

@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.plan;
 
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Step;
+import io.operatorlib.internal.engine.markers.ActionOnClaims;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,9 @@ public sealed interface Node {
 
     /** A rollout, with the writes that it needs now. */
     record Workload(RolloutSteps rollout, List<Node> nodes) implements Node {}
+
+    /** An action that runs once for the data of claims, with the steps that it needs now. */
+    record OnClaims(ActionOnClaims statement, List<Node> nodes) implements Node {}
 
     /** The end of its sequence, unless it is ready. */
     record Wait(boolean ready, String what) implements Node {}

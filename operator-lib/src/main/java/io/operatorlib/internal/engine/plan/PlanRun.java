@@ -4,6 +4,9 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
+import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepListener;
@@ -106,6 +109,10 @@ public final class PlanRun<S, T> {
         return services.finalizers();
     }
 
+    Rules rules() {
+        return objects().writer().rules();
+    }
+
     ChildRecords records() {
         return services.records();
     }
@@ -116,6 +123,11 @@ public final class PlanRun<S, T> {
             return objects()
                     .targets()
                     .describe(new Step.Apply(workload.rollout().workload()));
+        }
+        if (step instanceof Node.OnClaims work) {
+            return objects()
+                    .targets()
+                    .describe(DeprecatedTypes.stepOf(work.statement().action()));
         }
         return step instanceof Node.Leaf leaf ? objects().targets().describe(leaf.step()) : "Wait";
     }
@@ -234,6 +246,12 @@ public final class PlanRun<S, T> {
 
     boolean polls() {
         return polls;
+    }
+
+    /** Reports a failure that leaves the rest of the plan and its timer in force. */
+    public void failAlone(Failure failure) {
+        log.addFailure(failure);
+        log.markIndependent(log.failures().size() - 1);
     }
 
     /** Reports a failure, after which the plan is retried. */

@@ -5,13 +5,13 @@ import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.markers.ActionOnClaims;
 import io.operatorlib.internal.engine.markers.ApplyGroup;
 import io.operatorlib.internal.engine.markers.DryRunCreation;
 import io.operatorlib.internal.engine.markers.FinalizerRelease;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.engine.markers.RunOnce;
 import io.operatorlib.internal.engine.markers.WaitUntil;
-import io.operatorlib.internal.kube.Remembered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,6 +86,13 @@ public final class PlanTree {
         return sequence;
     }
 
+    /** The library's own values state what it has observed of a child, so they depend on no step. */
+    private static List<Node> translateOwn(List<Step> steps) {
+        return steps.stream()
+                .map(step -> step instanceof Step.Remember ? new Node.Write(step, true) : translate(step))
+                .toList();
+    }
+
     /** A group follows its applies. If a program has taken the list of steps apart, the applies are sent one by one. */
     private static void joinLast(List<Node> sequence, List<Step.Apply> applies) {
         List<Node> members = applies.stream().map(PlanTree::translate).toList();
@@ -107,8 +114,7 @@ public final class PlanTree {
             return translateAction(step, DeprecatedTypes.actionOf(perform));
         }
         if (step instanceof Step.Remember value) {
-            // the library's own values state what it has observed of a child, so they depend on no step
-            return Remembered.isAboutChild(value.key()) ? new Node.Write(step, true) : new Node.Value(value);
+            return new Node.Value(value);
         }
         if (step instanceof Step.Independent part) {
             return new Node.Independent(translateAll(part.steps()));
@@ -124,7 +130,10 @@ public final class PlanTree {
 
     private static Node translateAction(Step step, ExternalAction action) {
         if (action instanceof RolloutSteps rollout) {
-            return new Node.Workload(rollout, translateAll(rollout.steps()));
+            return new Node.Workload(rollout, translateOwn(rollout.steps()));
+        }
+        if (action instanceof ActionOnClaims statement) {
+            return new Node.OnClaims(statement, translateOwn(statement.steps()));
         }
         if (action instanceof WaitUntil wait) {
             return new Node.Wait(wait.ready(), wait.what());

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
-/** The meaning of a plan with {@link Defaults#V0_3}, and of every declared cleanup: the tree runs as the author has stated it. */
+/** The meaning of a plan with {@link Defaults#V0_3} or later, and of every declared cleanup: the tree runs as the author has stated it. */
 record StatedRules<S, T>(PlanRun<S, T> run) implements PlanRules {
 
     @Override
@@ -21,6 +21,10 @@ record StatedRules<S, T>(PlanRun<S, T> run) implements PlanRules {
         if (run.from().meta().deleting() && !tree.findAll(Node.Prune.class).isEmpty()) {
             throw new IllegalArgumentException(
                     "a cleanup cannot prune: remove the step, because Kubernetes deletes the children afterwards, or use Plan.delete");
+        }
+        ConflictingSteps.checkMarks(tree);
+        if (run.rules().refusesConflictingRollouts()) {
+            ConflictingSteps.checkRollouts(tree);
         }
         var keys = new HashSet<String>();
         for (Node.Action action : tree.findAll(Node.Action.class)) {
@@ -36,6 +40,7 @@ record StatedRules<S, T>(PlanRun<S, T> run) implements PlanRules {
 
     @Override
     public void checkRecords() {
+        new FinishedJobs(run).markClaims();
         if (run.from().meta().deleting()) {
             run.runner().secrets().showRestored(run.attempt(), run.tree()::steps, run.from());
         }

@@ -3,19 +3,15 @@ package io.operatorlib.internal.engine.plan;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.extended.controller.reconciler.Result;
-import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.Step;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.engine.objects.StepTargets;
-import io.operatorlib.internal.engine.write.DesiredObject;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadProgress;
-import java.util.List;
 import java.util.Optional;
 
 /** The rule for one step as its author has stated it. No purpose is inferred from the steps around it. */
@@ -37,6 +33,9 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
                     .filter(value -> new ActionRecord(run, value).isDone())
                     .isPresent();
         }
+        if (node instanceof Node.OnClaims) {
+            return node.nodes().stream().noneMatch(Node.Action.class::isInstance);
+        }
         boolean replaces =
                 node instanceof Node.Replacement || node.nodes().stream().anyMatch(Node.Replacement.class::isInstance);
         return !(replaces && run.lacksObject());
@@ -49,6 +48,9 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
         }
         if (node instanceof Node.Workload workload) {
             return rollOut(workload);
+        }
+        if (node instanceof Node.OnClaims work) {
+            return performOnClaims(name, work);
         }
         if (node instanceof Node.Wait wait) {
             return wait.ready() ? Result.DONE : Result.waiting("waiting until " + wait.what(), Hold.ALL);
@@ -69,7 +71,7 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
         Optional<KubernetesObject> object = StepTargets.object(step);
         KindRef kind = object.flatMap(run.objects().targets()::kind).orElse(null);
         if (ChildRecords.JOBS.equals(kind)) {
-            return runJob(name, step, locate(object.orElseThrow()));
+            return poll(new PlainJob<>(run, step, locate(object.orElseThrow())).write(name), Hold.CHANGES);
         }
         run.write(name, step, run.from());
         if (step instanceof Step.Generate) {
@@ -85,42 +87,12 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
         return Result.DONE;
     }
 
-    /** Writes a Job that is no rollout. Only a cleanup can wait for one that it creates: elsewhere the next plan cannot repeat the step. */
-    private Result runJob(String name, Step step, ObjectRef target) throws Exception {
-        boolean deleting = run.from().meta().deleting();
-        Optional<JsonObject> other = deleting
-                ? findLive(target).filter(job -> DesiredObject.isFromOtherCleanup(job, run.from()))
-                : Optional.empty();
-        if (other.isPresent()) {
-            // its success must not pass for this resource's last backup
-            if (!Json.deleting(other.get())
-                    && WorkloadProgress.of("Job", other.get()).state() != WorkloadProgress.State.UNDER_WAY) {
-                run.objects().deleteUnchanged(run.attempt(), target, other.get(), DeletionPropagation.BACKGROUND);
-            }
-            run.pollIfStopped();
-            return Result.waiting(
-                    "the Job of another resource's cleanup has this name, and is deleted when it has ended",
-                    Hold.CHANGES);
-        }
-        run.write(name, step, run.from());
-        if (step instanceof Step.Create && !deleting) {
-            return Result.DONE;
-        }
-        return poll(
-                findLive(target).map(job -> WorkloadProgress.of("Job", job)).orElse(WorkloadProgress.NOT_BEGUN),
-                Hold.CHANGES);
-    }
-
     /** Tells whether a child is being deleted. Only the caches are asked, because only a child that is watched gets pruned. */
     private boolean isBeingDeleted(ObjectRef target) {
         return run.objects().caches().holding(target.kind()).stream()
                 .flatMap(cache -> cache.get(target.key()).stream())
                 .anyMatch(child -> child.deleting()
                         && child.owners().contains(run.from().meta().uid()));
-    }
-
-    private Optional<JsonObject> findLive(ObjectRef target) {
-        return run.objects().live(run.attempt(), target);
     }
 
     /** The result for a workload whose changes may cause no reconcile. */
@@ -174,9 +146,24 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
         if (!record.isDone()) {
             checkObservation("the action does not run");
             record.begin();
-            run.perform(name, action, List.of(record.value()));
+            run.perform(name, action, record.findValues());
             record.complete();
         }
+    }
+
+    private Result performOnClaims(String name, Node.OnClaims work) throws Exception {
+        for (Node part : work.nodes()) {
+            if (part instanceof Node.Action action) {
+                checkObservation("the action does not run");
+                run.perform(name, action, action.record().stream().toList());
+            } else if (part instanceof Node.Leaf leaf) {
+                run.write(run.describe(leaf), leaf.step(), run.from());
+            }
+        }
+        return work.statement()
+                .obstacle()
+                .map(why -> Result.waiting(why, Hold.ALL))
+                .orElse(Result.DONE);
     }
 
     private Result prune(String name, Step.Prune step) {

@@ -15,6 +15,8 @@ public final class StepLog {
     private final List<Failure> failures = new ArrayList<>();
     private final List<Failure> independentFailures = new ArrayList<>();
     private Optional<Open> firstOpen = Optional.empty();
+    private Optional<Open> firstOpenJob = Optional.empty();
+    private Optional<Open> lastIfOpen = Optional.empty();
     private Optional<Open> stop = Optional.empty();
 
     /** A step that is not done, with the reason for people. */
@@ -22,9 +24,17 @@ public final class StepLog {
 
     void add(String step, StepState state, String reason) {
         states.add(state.describe(step, reason));
-        if (state != StepState.DONE && firstOpen.isEmpty()) {
-            firstOpen = Optional.of(new Open(step, state, reason));
-        }
+        lastIfOpen = state == StepState.DONE ? Optional.empty() : Optional.of(new Open(step, state, reason));
+        firstOpen = firstOpen.or(() -> lastIfOpen);
+    }
+
+    /** Records that the last step is a Job for which the rest of a cleanup waits. */
+    void markLastAsJob() {
+        firstOpenJob = firstOpenJob.or(() -> lastIfOpen);
+    }
+
+    Optional<Open> firstOpenJob() {
+        return firstOpenJob;
     }
 
     /** The first step that is not done, in any sequence. */

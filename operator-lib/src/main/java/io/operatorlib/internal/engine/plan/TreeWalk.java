@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.plan;
 
+import io.kubernetes.client.openapi.models.V1Job;
+import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -20,7 +22,7 @@ import java.util.Optional;
  * </pre>
  *
  * <p>With {@code Hold.ALL}, the remaining steps are skipped. An independent part begins with the hold of the sequence around it, and
- * does not change that hold.
+ * does not change that hold. In a cleanup, Jobs, actions and deletes also wait for the earlier Jobs of all sequences.
  */
 final class TreeWalk<S, T> {
     private final PlanRun<S, T> run;
@@ -108,6 +110,10 @@ final class TreeWalk<S, T> {
                 awaited.ifPresent(log::addStop);
                 hold = Hold.ALL;
             }
+            if (hold != Hold.ALL && log.firstOpenJob().isPresent() && mayDestroyData(node, rule)) {
+                log.addStop(log.firstOpenJob().get());
+                hold = Hold.ALL;
+            }
             if (hold == Hold.ALL) {
                 log.add(name, StepState.SKIPPED, "");
             } else {
@@ -125,13 +131,42 @@ final class TreeWalk<S, T> {
                 hold = Hold.ALL;
             }
         }
+        if (run.from().meta().deleting() && run.rules().awaitsJobsInCleanups() && runsJob(node)) {
+            log.markLastAsJob();
+        }
+    }
+
+    /** Tells whether a step is a Job, an action or a delete that has something left to do. */
+    private boolean mayDestroyData(Node node, StepRule rule) {
+        if (node instanceof Node.Action || node instanceof Node.OnClaims) {
+            return !rule.passesWaitingStep();
+        }
+        return runsJob(node)
+                || (node instanceof Node.Write write
+                        && (write.step() instanceof Step.Delete || write.step() instanceof Step.DeleteWithPropagation));
+    }
+
+    private boolean runsJob(Node node) {
+        if (node instanceof Node.Workload workload) {
+            return workload.rollout().workload() instanceof V1Job
+                    && !workload.rollout().complete();
+        }
+        return node instanceof Node.Write write
+                && write.adds()
+                && run.objects()
+                        .targets()
+                        .kindOf(write.step())
+                        .filter(ChildRecords.JOBS::equals)
+                        .isPresent();
     }
 
     /** No event may tell when the step can go on, so it is reported and retried like a failure. */
     private void endDelayed(Node node, String name, Exception why) {
         delay = Optional.of(delay.map(first -> first.and(why)).orElseGet(() -> new Delay(name, why)));
-        boolean writesObject =
-                !(node instanceof Node.Value || node instanceof Node.Action || node instanceof Node.Prune);
+        boolean writesObject = !(node instanceof Node.Value
+                || node instanceof Node.Action
+                || node instanceof Node.OnClaims
+                || node instanceof Node.Prune);
         if (writesObject) {
             run.noteMissingObject();
         }

@@ -8,6 +8,9 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.pods.JobRun;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -57,9 +60,11 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
             memory.forget(attempt, known.values().keySet(), from);
             throw new StaleObservationException("the values of the original were discarded");
         }
+        Set<String> onClaims = findKeysOnClaims(known.values());
         if (isConfirmed(moved)
                 || known.values().keySet().stream()
-                        .allMatch(key -> keptKeys.contains(key) || (!moved && isCheckedAnyway(key)))
+                        .allMatch(key ->
+                                keptKeys.contains(key) || onClaims.contains(key) || (!moved && isCheckedAnyway(key)))
                 || childrenRestored.getAsBoolean()
                 || memory.hasRestoredManagers(from)) {
             memory.adopt(attempt, from);
@@ -83,6 +88,22 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
                         + ". To start afresh, annotate it with " + RememberedValues.DISCARD + "=" + uid
                         + ". The annotations say: "
                         + String.join("; ", RecordTexts.describe(known)));
+    }
+
+    /** The records that count only for certain claims, with the values that belong to them. */
+    private static Set<String> findKeysOnClaims(Map<String, String> values) {
+        var keys = new HashSet<String>();
+        values.forEach((key, value) -> {
+            if (values.containsKey(Remembered.keyOfClaims(key, value))) {
+                keys.addAll(List.of(key, Remembered.keyOfClaims(key, value)));
+            }
+        });
+        values.forEach((key, value) -> {
+            if (!keys.isEmpty() && Remembered.isAboutChild(key) && value.startsWith("Job/")) {
+                keys.add(key); // it only lets pruning find the record
+            }
+        });
+        return keys;
     }
 
     private boolean isConfirmed(boolean moved) {

@@ -13,9 +13,9 @@ import io.operatorlib.internal.engine.write.NoOpWriteCache;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.CleanupRecords;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.log.Loggers;
 import java.util.Collection;
@@ -45,9 +45,6 @@ public final class Memory {
 
     /** The operator may not write the status, the kind has none, or its schema refuses the condition. */
     private static final Set<Integer> NO_PLACE = Set.of(400, 403, 404, 422);
-
-    /** The value that lists the keys which a cleanup has added. Its form is one that all releases hide from the reconciler. */
-    private static final String OF_CLEANUP = Remembered.hashed("child.cleanup", "keys");
 
     private static final Logger LOG = Loggers.get(Memory.class);
 
@@ -83,8 +80,12 @@ public final class Memory {
         changes.put(key, value);
         if (writesUid && from.meta().deleting() && read(attempt, from).get(key).isEmpty()) {
             changes.put(
-                    OF_CLEANUP,
-                    read(attempt, from).get(OF_CLEANUP).map(keys -> keys + ",").orElse("") + key);
+                    CleanupRecords.ADDED,
+                    read(attempt, from)
+                                    .get(CleanupRecords.ADDED)
+                                    .map(keys -> keys + ",")
+                                    .orElse("")
+                            + key);
         }
         try {
             store(attempt, from, changes);
@@ -113,9 +114,9 @@ public final class Memory {
     /** Stores inherited values as the resource's own. Those of the original's cleanup are dropped, or this one's would skip its work. */
     void adopt(ReconcileAttempt attempt, Snapshot<?, ?> from) {
         RememberedValues inherited = read(attempt, from);
-        Optional<String> ofCleanup = inherited.get(OF_CLEANUP);
+        Optional<String> ofCleanup = inherited.get(CleanupRecords.ADDED);
         if (ofCleanup.isPresent()) {
-            forget(attempt, List.of((ofCleanup.get() + "," + OF_CLEANUP).split(",", -1)), from);
+            forget(attempt, List.of((ofCleanup.get() + "," + CleanupRecords.ADDED).split(",", -1)), from);
             throw new StaleObservationException("the values of an earlier cleanup were discarded");
         }
         store(attempt, from, new HashMap<>(inherited.values()));

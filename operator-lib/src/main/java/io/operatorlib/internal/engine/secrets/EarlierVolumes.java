@@ -226,6 +226,26 @@ final class EarlierVolumes {
                         .noneMatch(cached -> cached.owners().contains(resource.uid()));
     }
 
+    /** Tells whether a workload names a claim that neither the plan nor a cache shows to go with the resource. */
+    boolean mountsLastingClaim(Workload workload, List<Step> plan, Meta resource) {
+        return workload.namedClaims().stream()
+                .map(name -> new ResourceKey(workload.key().namespace(), name))
+                .anyMatch(claim -> caches.holding(CLAIMS).stream()
+                                .flatMap(cache -> cache.get(claim).stream())
+                                .noneMatch(cached -> cached.owners().contains(resource.uid()))
+                        && plan.stream().noneMatch(step -> makesOwned(step, claim, resource)));
+    }
+
+    private static boolean makesOwned(Step step, ResourceKey claim, Meta resource) {
+        if (StepTargets.object(step).orElse(null) instanceof V1PersistentVolumeClaim planned) {
+            return StepTargets.key(planned, CLAIMS, resource).equals(claim)
+                    && Owners.include(Codec.SHARED.encodeObject(planned), resource.uid());
+        }
+        return Workload.of(step, resource)
+                .filter(set -> set.templateClaims().contains(claim.name()) && !set.leavesClaims())
+                .isPresent();
+    }
+
     static KindRef kindOf(Workload workload) {
         return BuiltInKinds.of(workload.object().getClass());
     }

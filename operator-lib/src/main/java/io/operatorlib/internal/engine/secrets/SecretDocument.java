@@ -60,10 +60,16 @@ final class SecretDocument {
 
     /** Tells whether a Secret has all labels, annotations and fixed values of its template. */
     static boolean matches(JsonObject secret, JsonObject template) {
-        return MAPS.stream()
-                .allMatch(map -> read(template, map).entrySet().stream()
-                        .allMatch(entry ->
-                                entry.getValue().equals(read(secret, map).get(entry.getKey()))));
+        return MAPS.stream().allMatch(map -> matches(secret, template, map));
+    }
+
+    static boolean hasFixedValues(JsonObject secret, JsonObject template) {
+        return matches(secret, template, "data");
+    }
+
+    private static boolean matches(JsonObject secret, JsonObject template, String map) {
+        return read(template, map).entrySet().stream()
+                .allMatch(entry -> entry.getValue().equals(read(secret, map).get(entry.getKey())));
     }
 
     /** Records on a Secret which of its entries are generated, and which are the template's. */

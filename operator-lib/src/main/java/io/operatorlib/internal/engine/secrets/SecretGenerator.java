@@ -314,7 +314,7 @@ public final class SecretGenerator<S, T> {
                 attempt.noteGenerated();
             }
             checkLifetime(live);
-            boolean changed = live.isEmpty() ? create() : update(live, known);
+            boolean changed = live.isEmpty() ? create() : (!leavesMetadataToHolder(live) && update(live, known));
             JsonObject result = attempt.result(target).orElse(live);
             boolean unseen = isWatched(result) ? !Owners.include(result, uid) : isWatched(template);
             if (unseen || !secret.isRenewable()) {
@@ -330,7 +330,7 @@ public final class SecretGenerator<S, T> {
 
         /** A Secret that exists already is not refused, because that would stop a running application from being repaired. */
         private void checkLifetime(JsonObject live) {
-            if (!Owners.include(template, uid) || users().stream().noneMatch(EarlierVolumes.Workload::leavesClaims)) {
+            if (!Owners.include(template, uid) || users().stream().noneMatch(this::leavesClaims)) {
                 return;
             }
             String problem = "it is deleted with its resource, but the claims of its pods stay: add .retained()";
@@ -340,6 +340,11 @@ public final class SecretGenerator<S, T> {
                         problem + ", or .renewable() if no data depends on its values");
             }
             warnOnce(problem);
+        }
+
+        private boolean leavesClaims(EarlierVolumes.Workload workload) {
+            return workload.leavesClaims()
+                    || (rules.countsMountedClaims() && volumes.mountsLastingClaim(workload, plan, from.meta()));
         }
 
         boolean showRestored() {
@@ -401,10 +406,11 @@ public final class SecretGenerator<S, T> {
          * that includes each retained Secret.
          */
         private void checkHolder(JsonObject live) {
-            boolean toleratesSharing =
-                    rules.sharesRetainedSecrets() && secret.rotationRequest().isEmpty();
-            boolean alone = Owners.include(template, uid) || (exclusive && !toleratesSharing);
-            if (alone || (secret.isSynced() && !SecretDocument.matches(live, template))) {
+            boolean alone = Owners.include(template, uid) || (exclusive && !toleratesSharing());
+            if (alone
+                    || (secret.isSynced()
+                            && !SecretDocument.matches(live, template)
+                            && !leavesMetadataToHolder(live))) {
                 holders.findOther(target, live, from.meta(), alone || exclusive).ifPresent(holder -> {
                     throw Owners.taken(target, "and belongs to " + holder);
                 });
@@ -412,6 +418,21 @@ public final class SecretGenerator<S, T> {
                 warnOnce("several resources share its values, which Defaults.V0_3 refuses. If you intend that, give it"
                         + " a plain V1ObjectMeta. Otherwise give each resource a Secret with its own name");
             }
+        }
+
+        private boolean toleratesSharing() {
+            return rules.sharesRetainedSecrets() && secret.rotationRequest().isEmpty();
+        }
+
+        /** A new release may change a label while the holder is paused. Only other values are a conflict. */
+        private boolean leavesMetadataToHolder(JsonObject live) {
+            return toleratesSharing()
+                    && secret.isSynced()
+                    && Owners.references(live).isEmpty()
+                    && !SecretDocument.matches(live, template)
+                    && SecretDocument.hasFixedValues(live, template)
+                    && missing(live).isEmpty()
+                    && isHeldByAnother(live);
         }
 
         private boolean isHeldByAnother(JsonObject live) {

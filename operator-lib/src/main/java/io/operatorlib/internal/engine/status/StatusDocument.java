@@ -8,6 +8,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -45,6 +46,7 @@ public final class StatusDocument {
     /** Of a longer message this many characters at the end are kept, because a cause often stands there. */
     private static final int KEPT_END = 80;
 
+    private static final String NOT_RECONCILED = "NotReconciled";
     private static final String CONDITIONS = "conditions";
     private static final String GENERATION = "observedGeneration";
     private static final String TRANSITION = "lastTransitionTime";
@@ -158,6 +160,18 @@ public final class StatusDocument {
     void doubtReady(Outcome outcome, Supplier<Optional<String>> rollout) {
         Optional<JsonObject> before = condition(stored, Condition.READY).filter(StatusDocument::holds);
         JsonObject planned = reported.get(Condition.READY);
+        if (planned == null
+                && !complete
+                && own.test(Condition.READY)
+                && hasReason(stored, Condition.READY, NOT_RECONCILED)) {
+            // a plan without Ready, as that of a cleanup, must not leave the message of an earlier step behind
+            report(Condition.unknown(
+                    Condition.READY,
+                    NOT_RECONCILED,
+                    outcome instanceof Outcome.Failed failed
+                            ? message(failed)
+                            : "no plan has reported this condition since a step was not done"));
+        }
         if (planned == null ? complete || before.isEmpty() || !own.test(Condition.READY) : !holds(planned)) {
             return;
         }
@@ -165,7 +179,7 @@ public final class StatusDocument {
                 .isPresent();
         if (outcome instanceof Outcome.Failed failed) {
             if (!proven || failed.cause() != Outcome.Cause.UNAVAILABLE) {
-                report(Condition.unknown(Condition.READY, "NotReconciled", message(failed)));
+                report(Condition.unknown(Condition.READY, NOT_RECONCILED, message(failed)));
             }
         } else if (!proven && planned != null) {
             rollout.get()
@@ -237,6 +251,23 @@ public final class StatusDocument {
         return Json.objects(status, CONDITIONS).stream()
                 .filter(condition -> Json.text(condition, "type").equals(type))
                 .findFirst();
+    }
+
+    static boolean hasReason(JsonObject status, String type, String... reasons) {
+        return condition(status, type)
+                .filter(found -> List.of(reasons).contains(Json.text(found, "reason")))
+                .isPresent();
+    }
+
+    /** Reports that a plan was made without the answer of a poll. A verdict on the same generation stays, as after a restart. */
+    void awaitPoll(String message) {
+        if (condition(stored, Condition.RECONCILED)
+                .filter(last -> Json.number(0, last, GENERATION) == generation)
+                .isPresent()) {
+            keep(Condition.RECONCILED);
+        } else {
+            report(Condition.of(Condition.RECONCILED, false, MissingAnswers.PENDING, message));
+        }
     }
 
     /** The condition {@code Reconciled} for an outcome. */

@@ -8,6 +8,7 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
@@ -71,6 +72,7 @@ public final class StatusWriter<S, T> {
     private final Codec codec;
     private final Writer writer;
     private final Rollouts rollouts;
+    private final MissingAnswers answers;
     private final Scheduler scheduler;
     private final Predicate<Outcome.Failed> readyDespite;
     private final Set<String> reportedTypes = ConcurrentHashMap.newKeySet();
@@ -85,7 +87,9 @@ public final class StatusWriter<S, T> {
             Caches caches,
             Writer writer,
             Scheduler scheduler,
-            Predicate<Outcome.Failed> readyDespite) {
+            Predicate<Outcome.Failed> readyDespite,
+            MissingAnswers answers) {
+        this.answers = answers;
         this.readyDespite = readyDespite;
         this.kind = controller.kind();
         this.finalizers = Set.copyOf(controller.finalizers());
@@ -131,12 +135,20 @@ public final class StatusWriter<S, T> {
         attempt.begin(STATUS);
         boolean failed = outcome instanceof Outcome.Failed;
         boolean silent = isSilent(plan);
+        Optional<Failure> pending = failed ? Optional.empty() : answers.findPending(from.seen());
+        boolean hasNews = failed
+                || !plan.steps().isEmpty()
+                || StatusDocument.hasReason(
+                        Json.object(from.object(), "status"),
+                        Condition.RECONCILED,
+                        MissingAnswers.FAILED,
+                        MissingAnswers.PENDING);
         try {
             boolean adopted = adoptFields(attempt, from.object());
-            if (silent && (!form.isOpen() || (plan.steps().isEmpty() && !failed))) {
+            if (silent && (!form.isOpen() || !hasNews)) {
                 return new Written(adopted ? result.withEffect(STATUS) : result, Optional.empty(), failed);
             }
-            Stored stored = store(attempt, from.object(), outcome, plan);
+            Stored stored = store(attempt, from.object(), outcome, plan, pending);
             boolean changed = adopted || stored.changed();
             ReconcileResult next = requeueForNewOutcome(from, outcome, result);
             return new Written(changed ? next.withEffect(STATUS) : next, Optional.empty(), stored.hides(outcome));
@@ -249,7 +261,7 @@ public final class StatusWriter<S, T> {
             return object.isEmpty() ? Report.UNNECESSARY : Report.HIDDEN;
         }
         try {
-            Stored stored = store(attempt, object.get(), outcome, Plan.withoutStatus());
+            Stored stored = store(attempt, object.get(), outcome, Plan.withoutStatus(), Optional.empty());
             if (stored.hides(outcome)) {
                 return Report.HIDDEN;
             }
@@ -267,7 +279,12 @@ public final class StatusWriter<S, T> {
     }
 
     /** Merges a report into the status of the observed resource. After a conflict it does so with the current one. */
-    private Stored store(ReconcileAttempt attempt, JsonObject observed, Outcome outcome, Plan<T> plan) {
+    private Stored store(
+            ReconcileAttempt attempt,
+            JsonObject observed,
+            Outcome outcome,
+            Plan<T> plan,
+            Optional<Failure> pendingPoll) {
         var target = new ObjectRef(KindRef.of(kind), Json.key(observed));
         String uid = Json.uid(observed);
         long generation = Json.number(0, observed, "metadata", "generation");
@@ -275,8 +292,9 @@ public final class StatusWriter<S, T> {
         for (int tried = 1; ; tried++) {
             JsonObject before = Json.object(object, "status");
             boolean plain = form.isPlain();
-            JsonObject status =
-                    plain ? mergePlain(object, outcome, plan) : merge(attempt, object, generation, outcome, plan);
+            JsonObject status = plain
+                    ? mergePlain(object, outcome, plan)
+                    : merge(attempt, object, generation, outcome, plan, pendingPoll);
             if (Json.equal(status, before)
                     || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, identify(status), object)) {
                 return new Stored(before, false);
@@ -326,7 +344,12 @@ public final class StatusWriter<S, T> {
     }
 
     private JsonObject merge(
-            ReconcileAttempt attempt, JsonObject object, long generation, Outcome outcome, Plan<T> plan) {
+            ReconcileAttempt attempt,
+            JsonObject object,
+            long generation,
+            Outcome outcome,
+            Plan<T> plan,
+            Optional<Failure> pendingPoll) {
         var owners = StatusOwners.of(object, this::isOwn, custom);
         var document = new StatusDocument(
                 Json.object(object, "status"),
@@ -347,6 +370,9 @@ public final class StatusWriter<S, T> {
             document.plan(planned, plan.conditions());
         }
         complete(document, attempt, object, generation, outcome);
+        pendingPoll
+                .filter(any -> form.isOpen())
+                .ifPresent(poll -> document.awaitPoll(poll.step() + ": " + poll.message()));
         return document.json();
     }
 

@@ -6,6 +6,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.CleanupRecords;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,6 @@ import java.util.Base64;
  * @param version the only resource version to which it may be applied; empty for any
  */
 public record DesiredObject(ObjectRef target, JsonObject json, String version) {
-    private static final String CLEANUP = "operatorlib.io/cleanup-of";
 
     /**
      * Completes an object of a plan.
@@ -75,18 +75,20 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
     /** Annotates the object as one that the cleanup of a resource has made. */
     public void markCleanup(Meta resource) {
         JsonObject annotations = Json.object(json, "metadata", "annotations");
-        annotations.addProperty(CLEANUP, resource.uid());
+        annotations.addProperty(CleanupRecords.ANNOTATION, resource.uid());
         Json.object(json, "metadata").add("annotations", annotations);
     }
 
     /** Tells whether the cleanup of another resource has made an object, for example of an earlier one with the same name. */
     public static boolean isFromOtherCleanup(JsonObject object, Snapshot<?, ?> from) {
-        return !Json.text(object, "metadata", "annotations", CLEANUP).isEmpty() && !isFromCleanup(object, from);
+        return !Json.text(object, "metadata", "annotations", CleanupRecords.ANNOTATION)
+                        .isEmpty()
+                && !isFromCleanup(object, from);
     }
 
     /** Tells whether an earlier plan of the resource's cleanup has made an object. */
     public static boolean isFromCleanup(JsonObject object, Snapshot<?, ?> from) {
-        return Json.text(object, "metadata", "annotations", CLEANUP)
+        return Json.text(object, "metadata", "annotations", CleanupRecords.ANNOTATION)
                 .equals(from.meta().uid());
     }
 }

@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,8 +174,9 @@ public final class UnstableObjects {
     }
 
     private static boolean sameInput(JsonObject one, JsonObject other) {
-        String[] input = {"metadata", "annotations", Revision.ANNOTATION};
-        return Json.text(one, input).equals(Json.text(other, input));
+        return Stream.of(Revision.ANNOTATION, Revision.SUBMITTED)
+                .allMatch(name -> Json.text(one, "metadata", "annotations", name)
+                        .equals(Json.text(other, "metadata", "annotations", name)));
     }
 
     /** @param excess the number of writes beyond those that are prompt */

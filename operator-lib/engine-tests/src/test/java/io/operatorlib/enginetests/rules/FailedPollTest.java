@@ -1,0 +1,172 @@
+package io.operatorlib.enginetests.rules;
+
+import static io.operatorlib.enginetests.rules.Apps.APP;
+import static io.operatorlib.enginetests.rules.Apps.controller;
+import static io.operatorlib.enginetests.rules.Apps.job;
+import static io.operatorlib.enginetests.rules.Apps.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterables;
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.rules.Apps.Call;
+import io.operatorlib.enginetests.rules.Apps.Spec;
+import io.operatorlib.enginetests.rules.Apps.Status;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An external system that is polled once an hour, and does not always answer. */
+class FailedPollTest {
+    private record Remote(String text) {}
+
+    private final Apps apps = new Apps();
+    private boolean down;
+    private int polls;
+
+    @AfterEach
+    void close() {
+        apps.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_3, false, false", "V0_4, false, true", "V0_4, true, false"})
+    void anEditDuringAnOutageIsReportedAndCarriedOutSoonAfterwards(
+            Defaults defaults, boolean expected, boolean likeAStep) {
+        var options = ControllerOptions.of(APP);
+        apps.start(
+                defaults,
+                expected ? options.expectsFailedPolls() : options,
+                polling().reconcile(FailedPollTest::follow));
+        apps.declare("a", "small");
+        down = true;
+        polls = 0;
+
+        apps.declare("a", "large");
+
+        assertThat(apps.reconciled("a")).startsWith(likeAStep ? "False PollFailed: Poll Remote: 503" : "True");
+        assertThat(apps.condition("a", "Ready")).startsWith(likeAStep ? "Unknown" : "True");
+        assertThat(polls).isEqualTo(likeAStep ? 11 : 1);
+        assertThat(apps.meters()
+                        .get("operatorlib.polls")
+                        .tag("result", "error")
+                        .counter()
+                        .count())
+                .isEqualTo(polls);
+        assertThat(countFailing()).isEqualTo(expected ? 0 : 1);
+
+        down = false;
+        apps.settle();
+
+        assertThat(apps.calls).endsWith(likeAStep ? "large" : "small");
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void theFailureEndsAlthoughThePlanIsEmpty() {
+        down = true;
+        apps.start(Defaults.V0_4, polling().reconcile(seen -> Plan.withoutStatus()));
+        apps.declare("a", "");
+        apps.declare("b", "");
+        assertThat(apps.reconciled("a")).startsWith("False PollFailed");
+        apps.delete("b");
+
+        down = false;
+        apps.settle();
+
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(countFailing()).isZero();
+    }
+
+    @Test
+    void aSlowAnswerDelaysTheVerdictOnAnEditAndARestartKeepsIt() {
+        var slow = Controller.of(APP)
+                .polls(Remote.class, Duration.ofHours(1), seen -> {
+                    apps.scheduler().sleep(Duration.ofSeconds(3));
+                    return new Remote("");
+                })
+                .reconcile(seen -> plan());
+        apps.start(Defaults.V0_4, slow);
+        apps.declare("a", "small");
+
+        apps.cluster.edit(APP, "a", spec -> new Spec("large"));
+        apps.sim.pass(Duration.ofSeconds(2));
+        assertThat(apps.reconciled("a")).startsWith("False PollPending");
+        apps.settle();
+        assertThat(apps.reconciled("a")).startsWith("True");
+
+        JsonObject before = apps.get("a");
+        apps.start(Defaults.V0_4, slow);
+        assertThat(apps.get("a")).isEqualTo(before);
+    }
+
+    @Test
+    void aMissingObjectIsAnAnswer() {
+        apps.start(
+                Defaults.V0_4,
+                Controller.of(APP)
+                        .reads(
+                                V1Secret.class,
+                                Remote.class,
+                                (seen, secrets) -> new Remote(secrets.apply("optional")
+                                        .orElseThrow(IOException::new)
+                                        .getType()))
+                        .reconcile(seen -> plan()));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(countFailing()).isZero();
+    }
+
+    /** What another step can undo is read back, where a record would say that "off" has run already. */
+    @Test
+    void aPolledMaintenanceModeEndsAfterTheRevertOfAFailedMigration() {
+        apps.start(Defaults.V0_4, polling().reconcile(seen -> {
+            var migration = job(seen, seen.spec().text()).oncePer(seen.spec().text());
+            return converge(seen, migration.complete() ? "off" : "on").applyAndWait(migration);
+        }));
+        apps.declare("a", "app:1");
+        apps.declare("a", "broken");
+        assertThat(apps.calls).endsWith("on");
+
+        apps.declare("a", "app:1");
+
+        assertThat(apps.calls).containsExactly("on", "off", "on", "off");
+    }
+
+    private Controller<Spec, Status> polling() {
+        return controller().polls(Remote.class, Duration.ofHours(1), seen -> {
+            polls++;
+            if (down) {
+                throw new IOException("503");
+            }
+            return new Remote(Iterables.getLast(apps.calls, ""));
+        });
+    }
+
+    private static Plan<Status> follow(Observed<Spec, Status> seen) {
+        return converge(seen, seen.spec().text()).condition(Condition.ready(true, "Serving", ""));
+    }
+
+    private static Plan<Status> converge(Observed<Spec, Status> seen, String wanted) {
+        boolean differs = seen.externalState(Remote.class)
+                .known()
+                .filter(remote -> !remote.text().equals(wanted))
+                .isPresent();
+        return differs ? plan().run(new Call(wanted)) : plan();
+    }
+
+    private double countFailing() {
+        return apps.meters().get("operatorlib.polls.failing").gauge().value();
+    }
+}

@@ -1,0 +1,46 @@
+package io.operatorlib.internal.engine.attempt;
+
+import io.operatorlib.Controller;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Observed;
+import io.operatorlib.internal.engine.observe.Lookup;
+import io.operatorlib.internal.engine.observe.Polled;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Finds the polls whose answer an observation lacks. A plan that was made without them may have left work undone. */
+public record MissingAnswers(List<Class<?>> states) {
+    /** The reason of {@code Reconciled} after a poll has failed. */
+    public static final String FAILED = "PollFailed";
+
+    /** The reason of {@code Reconciled} until the first polls for a generation have ended. */
+    public static final String PENDING = "PollPending";
+
+    /** For a controller whose plans count without any answer. */
+    public static final MissingAnswers IGNORED = new MissingAnswers(List.of());
+
+    public static MissingAnswers of(Controller<?, ?> controller) {
+        return new MissingAnswers(Lookup.findPolled(controller).stream()
+                .<Class<?>>map(Controller.Observation::type)
+                .toList());
+    }
+
+    public Optional<Failure> findFailed(Observed<?, ?> seen) {
+        return find(seen, Polled::isError, FAILED);
+    }
+
+    public Optional<Failure> findPending(Observed<?, ?> seen) {
+        return find(seen, Polled::isPending, PENDING);
+    }
+
+    private Optional<Failure> find(Observed<?, ?> seen, Predicate<Polled> test, String reason) {
+        for (Class<?> type : states) {
+            if (seen.externalState(type) instanceof ExternalState.Unknown<?> unknown
+                    && test.test(new Polled(unknown, seen.whyUnknown(type).orElse(null)))) {
+                return Optional.of(new Failure("Poll " + type.getSimpleName(), reason, unknown.reason()));
+            }
+        }
+        return Optional.empty();
+    }
+}

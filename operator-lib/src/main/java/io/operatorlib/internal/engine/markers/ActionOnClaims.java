@@ -1,0 +1,16 @@
+package io.operatorlib.internal.engine.markers;
+
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Step;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The statement of {@link io.operatorlib.Plan#runOnceOn}.
+ *
+ * @param marks those that it writes, one for each claim
+ * @param steps what is left to do now: the action, and the writes of its mark
+ * @param obstacle why the action cannot run yet
+ */
+public record ActionOnClaims(ExternalAction action, List<String> marks, List<Step> steps, Optional<String> obstacle)
+        implements ExternalAction {}

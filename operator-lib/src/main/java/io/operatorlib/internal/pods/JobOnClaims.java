@@ -1,0 +1,104 @@
+package io.operatorlib.internal.pods;
+
+import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.DeletionPropagation;
+import io.operatorlib.Plan;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides what a Job needs to run once for the data of its claims: a pure function of an observation.
+ *
+ * <p><b>Flow.</b> Wait for the claims → create the Job with its {@link PendingMark} → the engine moves that to the claims when the Job has
+ * succeeded → write the record of {@code oncePer}, for a rollback → set the TTL.
+ *
+ * <p><b>Limits.</b> A Job that disappears before the operator has seen it succeed counts as interrupted, and runs again.
+ */
+public final class JobOnClaims {
+    /** The UIDs of the claims for which a Job runs. */
+    public static final String CLAIMS = "operatorlib.io/for-claims";
+
+    private final JobRun run;
+    private final MarkedClaims claims;
+    private final String text;
+    private final boolean done;
+
+    /** The progress so far, and the next steps. */
+    public record Decision(WorkloadProgress progress, Plan<Void> plan) {}
+
+    /** @param run the same Job with {@code oncePer(text)} */
+    public JobOnClaims(JobRun run, MarkedClaims claims, String text) {
+        this.run = run;
+        this.claims = claims;
+        this.text = text;
+        this.done = claims.isDone(text, run.success, run.revision.written());
+    }
+
+    public Decision decide() {
+        Plan<Void> plan = done ? Plan.withoutStatus() : claims.bind(Plan.withoutStatus(), run.success);
+        if (run.live.isEmpty()) {
+            return done
+                    ? finish(plan)
+                    : claims.findObstacle(text)
+                            .map(obstacle -> new Decision(obstacle, plan))
+                            .orElseGet(() -> new Decision(
+                                    WorkloadProgress.NOT_BEGUN,
+                                    claims.begin(plan).apply(run.build(annotations()))));
+        }
+        KubernetesObject job = run.live.get();
+        return Revision.readAnnotation(job, CLAIMS)
+                .map(uids -> follow(plan, job, claims.includeAny(uids)))
+                .orElseGet(() -> takeOver(plan, job));
+    }
+
+    private Decision follow(Plan<Void> plan, KubernetesObject job, boolean hasTheseClaims) {
+        boolean succeeded = JobRun.read(job).complete();
+        boolean isWanted = run.hasInput(job) && (done ? succeeded : hasTheseClaims && !run.isCorrected(job));
+        if (!isWanted) {
+            return new Decision(WorkloadProgress.NOT_BEGUN, plan.delete(job, DeletionPropagation.FOREGROUND));
+        }
+        if (!succeeded) {
+            return new Decision(run.describe(job), plan);
+        }
+        if (done
+                || claims.text().isEmpty()
+                || Revision.readAnnotation(job, PendingMark.ANNOTATION).isPresent()) {
+            return finish(plan);
+        }
+        // two resources with one mark would overwrite each other's data without end
+        return new Decision(
+                WorkloadProgress.NOT_BEGUN.needing("somebody has changed " + claims
+                        + " since the Job has succeeded. Delete the Job to run it again"),
+                plan);
+    }
+
+    /** Continues a Job that was created before the plan named its claims. */
+    private Decision takeOver(Plan<Void> plan, KubernetesObject job) {
+        if (!run.hasInput(job) || Revision.of(job).isEmpty()) {
+            return new Decision(run.hasInput(job) ? WorkloadProgress.NOT_BEGUN : run.progress(), run.addTo(plan));
+        }
+        Optional<WorkloadProgress> missing = claims.findMissing().filter(any -> !done);
+        if (missing.isPresent()) {
+            return new Decision(missing.get(), plan);
+        }
+        Plan<Void> bound = plan.patch(job, Map.of("metadata", Map.of("annotations", annotations())));
+        return done ? finish(bound) : new Decision(WorkloadProgress.NOT_BEGUN, bound);
+    }
+
+    private Map<String, String> annotations() {
+        return done
+                ? Map.of(CLAIMS, claims.uids())
+                : Map.of(
+                        CLAIMS,
+                        claims.uids(),
+                        PendingMark.ANNOTATION,
+                        claims.toPending(text).toJson());
+    }
+
+    private Decision finish(Plan<Void> plan) {
+        Plan<Void> recorded = claims.record(claims.mark(plan, text), run.success, run.revision.written());
+        return new Decision(
+                WorkloadProgress.SUCCEEDED,
+                run.live.map(job -> run.expire(recorded, job)).orElse(recorded));
+    }
+}

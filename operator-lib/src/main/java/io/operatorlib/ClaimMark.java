@@ -44,7 +44,7 @@ public final class ClaimMark {
     /**
      * Reads a mark of claims that hold copies of the same data, as those of a replicated database. The work begins when all of them
      * exist. It is done as long as one of them has the mark, and a new replica's claim then gets the mark too. For shards, which hold
-     * different data, use one mark for each claim.
+     * different data, use a mark with its own key for each claim.
      */
     public static ClaimMark of(Observed<?, ?> seen, String key, Set<String> replicas) {
         return new ClaimMark(new MarkedClaims(seen, key, replicas, seen.findClaims()));

@@ -327,7 +327,8 @@ public record Plan<T>(
      * return plan.applyAndWait(database).runOnceOn(admin, name, new CreateUser(name));
      * }</pre>
      *
-     * <p>A success of {@link #runOnce} with the same key and text counts for the present claim. Needs {@link Defaults#V0_3} or later.
+     * <p>The key of the mark is also that of a {@link #runOnce} record, so a release can switch between the two without repeating the
+     * action. No other step of the resource may use that key. Needs {@link Defaults#V0_3} or later.
      *
      * @param text 1 to 4,096 characters, which every reader of the claim can see
      */

@@ -14,6 +14,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
+import io.operatorlib.internal.engine.markers.Marks;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -215,7 +216,7 @@ public final class Rollout {
         annotations.put(Revision.ANNOTATION, revision.written());
         if (hasBeenComplete()) {
             var labels = new TreeMap<>(Objects.requireNonNullElse(meta.getLabels(), Map.<String, String>of()));
-            labels.put(Revision.COMPLETED, revision.written());
+            labels.put(Revision.COMPLETED, Revision.formatCompleted(revision.written(), live.orElseThrow()));
             meta.labels(labels);
         }
         return with(desired, meta.namespace(key.namespace()).name(key.name()).annotations(annotations));
@@ -229,7 +230,7 @@ public final class Rollout {
 
     private WorkloadProgress observedProgress() {
         if (desired instanceof V1Job) {
-            return mark == null ? jobRun().progress() : decideOn(mark).progress();
+            return mark == null ? jobRun().progress() : jobOn(mark).decide().progress();
         }
         return live.filter(workload -> revision.isIn(workload, desired))
                 .map(workload -> WorkloadProgress.of(kind, workload).with(findings(), autoscaled))
@@ -246,8 +247,8 @@ public final class Rollout {
         return new JobRun(seen, seen.rules(), topic -> seen.keyOf(topic, key), (V1Job) desired(), revision, live);
     }
 
-    private JobOnClaims.Decision decideOn(Mark wanted) {
-        return new JobOnClaims(jobRun(), wanted.claims(), wanted.text()).decide();
+    private JobOnClaims jobOn(Mark wanted) {
+        return new JobOnClaims(jobRun(), wanted.claims(), wanted.text());
     }
 
     /** @param awaited whether all later steps wait for the rollout */
@@ -267,7 +268,7 @@ public final class Rollout {
                 complete() || (!awaited && hasBeenComplete()),
                 progress.get().message(),
                 awaited,
-                mark == null ? List.of() : mark.claims().places()));
+                mark == null ? Marks.NONE : jobOn(mark).marks()));
     }
 
     private <T> Plan<T> addSteps(Plan<T> plan) {
@@ -275,7 +276,7 @@ public final class Rollout {
             plan = plan.warningEvent(WorkloadInspector.NEEDS_ACTION, this + ": " + need);
         }
         if (mark != null) {
-            for (Step step : decideOn(mark).plan().steps()) {
+            for (Step step : jobOn(mark).decide().plan().steps()) {
                 plan = plan.then(step);
             }
             return plan;

@@ -46,6 +46,7 @@ class WikiOperatorTest {
             String claim = CORE + "persistentvolumeclaims/data-docs-db-0";
             cluster.delete(claim);
             cluster.patch(claim, "{\"metadata\": {\"finalizers\": null}}");
+            sim.pass(Duration.ofSeconds(1));
             cluster.delete(CORE + "pods/docs-db-0");
             sim.pass(Duration.ofMinutes(1));
 

@@ -53,11 +53,6 @@ public final class Remembered {
         return hashed(topic + "." + child.name(), child.namespace() + "/" + child.name());
     }
 
-    /** The key of the UIDs of the claims for which one value of a record counts. */
-    public static String keyOfClaims(String record, String value) {
-        return hashed("child.claims", record + "=" + value);
-    }
-
     /** The beginning of a name and the hash of an identity, in at most 63 characters. */
     public static String hashed(String name, String identity) {
         return hashed(name, identity, LONGEST_KEY);

@@ -3,6 +3,7 @@ package io.operatorlib.internal.pods;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Plan;
+import io.operatorlib.internal.engine.markers.Marks;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ public final class JobOnClaims {
 
     private final JobRun run;
     private final MarkedClaims claims;
-    private final String text;
+    private final MarkedClaims.Work work;
     private final boolean done;
 
     /** The progress so far, and the next steps. */
@@ -30,20 +31,19 @@ public final class JobOnClaims {
     public JobOnClaims(JobRun run, MarkedClaims claims, String text) {
         this.run = run;
         this.claims = claims;
-        this.text = text;
-        this.done = claims.isDone(text, run.success, run.revision.written());
+        this.work = new MarkedClaims.Work(text, run.success, run.revision.written());
+        this.done = claims.isDone(work);
+    }
+
+    public Marks marks() {
+        Decision next = decide();
+        return claims.toMarks(next.progress().complete() ? next.plan() : claims.preserve(work));
     }
 
     public Decision decide() {
-        Plan<Void> plan = done ? Plan.withoutStatus() : claims.bind(Plan.withoutStatus(), run.success);
+        Plan<Void> plan = done ? Plan.withoutStatus() : claims.preserve(work);
         if (run.live.isEmpty()) {
-            return done
-                    ? finish(plan)
-                    : claims.findObstacle(text)
-                            .map(obstacle -> new Decision(obstacle, plan))
-                            .orElseGet(() -> new Decision(
-                                    WorkloadProgress.NOT_BEGUN,
-                                    claims.begin(plan).apply(run.build(annotations()))));
+            return done ? finish(plan) : start(plan);
         }
         KubernetesObject job = run.live.get();
         return Revision.readAnnotation(job, CLAIMS)
@@ -51,25 +51,21 @@ public final class JobOnClaims {
                 .orElseGet(() -> takeOver(plan, job));
     }
 
+    private Decision start(Plan<Void> plan) {
+        return claims.findObstacle(work)
+                .map(obstacle -> new Decision(obstacle, plan))
+                .orElseGet(() -> new Decision(
+                        WorkloadProgress.NOT_BEGUN, claims.begin(plan, work).apply(run.build(annotations()))));
+    }
+
     private Decision follow(Plan<Void> plan, KubernetesObject job, boolean hasTheseClaims) {
         boolean succeeded = JobRun.read(job).complete();
-        boolean isWanted = run.hasInput(job) && (done ? succeeded : hasTheseClaims && !run.isCorrected(job));
-        if (!isWanted) {
+        // a success that was recorded, and that the mark no longer shows, has been overruled
+        boolean isWanted = done ? succeeded : hasTheseClaims && !claims.wasDoneHere(work) && !run.isCorrected(job);
+        if (!isWanted || !run.hasInput(job)) {
             return new Decision(WorkloadProgress.NOT_BEGUN, plan.delete(job, DeletionPropagation.FOREGROUND));
         }
-        if (!succeeded) {
-            return new Decision(run.describe(job), plan);
-        }
-        if (done
-                || claims.text().isEmpty()
-                || Revision.readAnnotation(job, PendingMark.ANNOTATION).isPresent()) {
-            return finish(plan);
-        }
-        // two resources with one mark would overwrite each other's data without end
-        return new Decision(
-                WorkloadProgress.NOT_BEGUN.needing("somebody has changed " + claims
-                        + " since the Job has succeeded. Delete the Job to run it again"),
-                plan);
+        return succeeded ? finish(plan) : new Decision(run.describe(job), plan);
     }
 
     /** Continues a Job that was created before the plan named its claims. */
@@ -92,11 +88,11 @@ public final class JobOnClaims {
                         CLAIMS,
                         claims.uids(),
                         PendingMark.ANNOTATION,
-                        claims.toPending(text).toJson());
+                        claims.toPending(work.text()).toJson());
     }
 
     private Decision finish(Plan<Void> plan) {
-        Plan<Void> recorded = claims.record(claims.mark(plan, text), run.success, run.revision.written());
+        Plan<Void> recorded = claims.finish(plan, work);
         return new Decision(
                 WorkloadProgress.SUCCEEDED,
                 run.live.map(job -> run.expire(recorded, job)).orElse(recorded));

@@ -8,6 +8,8 @@ import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.engine.markers.ActionOnClaims;
+import io.operatorlib.internal.engine.markers.Marks;
+import io.operatorlib.internal.kube.ClaimsOfRecord;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
@@ -40,11 +42,19 @@ public final class MarkedClaims {
 
     private final Set<String> deleting = new TreeSet<>();
 
+    /**
+     * The work for one text.
+     *
+     * @param record the key under which {@code oncePer} or {@code runOnce} would remember it
+     * @param value what they would remember
+     */
+    record Work(String text, String record, String value) {}
+
     public MarkedClaims(Observed<?, ?> seen, String key, Set<String> names, List<V1PersistentVolumeClaim> observed) {
         Names.requireWord("a mark", key);
-        if (names.isEmpty() || seen.meta().namespace().isEmpty()) {
+        if (seen.meta().namespace().isEmpty()) {
             throw new IllegalArgumentException(
-                    "the mark " + key + " needs at least one claim in the namespace of its resource");
+                    "the mark " + key + " needs a resource that is in the namespace of its claims");
         }
         this.seen = seen;
         this.key = key;
@@ -52,7 +62,8 @@ public final class MarkedClaims {
         for (V1PersistentVolumeClaim claim : observed) {
             V1ObjectMeta meta = metaOf(claim);
             String name = Objects.requireNonNull(meta.getName());
-            if (this.names.contains(name) && seen.meta().namespace().equals(meta.getNamespace())) {
+            if (this.names.contains(name)
+                    && (meta.getNamespace() == null || seen.meta().namespace().equals(meta.getNamespace()))) {
                 if (meta.getDeletionTimestamp() == null) {
                     present.put(name, claim);
                 } else {
@@ -72,32 +83,52 @@ public final class MarkedClaims {
         return text;
     }
 
-    /** The first claim decides, because a StatefulSet that was scaled down leaves its last claims behind. */
     public Optional<String> text() {
-        return present.values().stream()
-                .flatMap(claim -> read(claim).stream())
-                .filter(text -> !text.isEmpty())
-                .findFirst();
+        return findMark().filter(text -> !text.isEmpty());
     }
 
-    /** Tells whether the claims have the result for a text: by their mark, or because the resource remembers this value for them. */
-    boolean isDone(String text, String record, String value) {
-        if (text().equals(Optional.of(text))) {
+    /** The first claim with the annotation decides, because a StatefulSet that was scaled down leaves its last claims behind. */
+    private Optional<String> findMark() {
+        return present.values().stream().flatMap(claim -> read(claim).stream()).findFirst();
+    }
+
+    /** Tells whether the claims have the result of the work: by their mark, or by a record that is yet to become their mark. */
+    boolean isDone(Work work) {
+        if (text().equals(Optional.of(work.text()))) {
             return true;
         }
-        return !present.isEmpty()
-                && seen.remembered(record).equals(Optional.of(value))
-                && seen.remembered(Remembered.keyOfClaims(record, value))
-                        .map(uids -> includeAny(uids) && text().isEmpty())
-                        .orElse(true);
+        if (!seen.remembered(work.record()).equals(Optional.of(work.value()))) {
+            return false;
+        }
+        if (present.isEmpty()) {
+            return seen.deleting(); // a cleanup may delete the claims after its work
+        }
+        return findRecordedUids(work).isEmpty()
+                || (wasDoneHere(work) && findMark().isEmpty());
     }
 
-    /** Why the work cannot begin yet. */
-    Optional<WorkloadProgress> findObstacle(String text) {
-        return findMissing().or(() -> findUnknownData(text));
+    /** Tells whether the work is the last that this resource has begun on these claims, and has succeeded. */
+    boolean wasDoneHere(Work work) {
+        return seen.remembered(work.record()).equals(Optional.of(work.value()))
+                && findRecordedUids(work).filter(this::includeAny).isPresent();
+    }
+
+    /** Why work that is not done cannot begin. */
+    Optional<WorkloadProgress> findObstacle(Work work) {
+        return findMissing().or(() -> findForeignMark(work)).or(() -> findUnknownData(work.text()));
+    }
+
+    /** Two resources with one mark would overwrite each other's data without end. */
+    private Optional<WorkloadProgress> findForeignMark(Work work) {
+        return text().filter(any -> wasDoneHere(work))
+                .map(other -> WorkloadProgress.NOT_BEGUN.needing("somebody has changed " + this + " to " + other
+                        + ". To do the work again, annotate the claim with " + annotation() + "='' (an empty value)"));
     }
 
     Optional<WorkloadProgress> findMissing() {
+        if (names.isEmpty()) {
+            return Optional.of(WorkloadProgress.underWay("the mark " + key + " has no claim"));
+        }
         return names.stream()
                 .filter(name -> !present.containsKey(name))
                 .findFirst()
@@ -109,7 +140,7 @@ public final class MarkedClaims {
 
     /** Doing the work could overwrite restored data, and skipping it could leave an old schema. */
     private Optional<WorkloadProgress> findUnknownData(String text) {
-        if (present.values().stream().anyMatch(claim -> read(claim).isPresent())) {
+        if (findMark().isPresent()) {
             return Optional.empty();
         }
         return present.values().stream()
@@ -124,22 +155,42 @@ public final class MarkedClaims {
                                 + "=" + text));
     }
 
-    /** Adds the empty mark where there is none. */
-    <T> Plan<T> begin(Plan<T> plan) {
+    /** The steps before the work. */
+    <T> Plan<T> begin(Plan<T> plan, Work work) {
+        Optional<String> former = seen.remembered(work.record());
+        if (former.isPresent() && findMark().isPresent()) {
+            plan = bind(
+                    plan,
+                    work,
+                    ClaimsOfRecord.format(former.get(), "")); // the next change of the mark is this resource's own
+        } else if (former.isPresent()
+                && findRecordedUids(work).map(this::includeAny).orElse(true)) {
+            return plan; // only the record knows of earlier work, and an empty mark would deny that work
+        }
         for (V1PersistentVolumeClaim claim : present.values()) {
-            if (read(claim).isEmpty()) {
+            if (read(claim).isEmpty() && text().isEmpty()) {
                 String version = Objects.toString(metaOf(claim).getResourceVersion(), "");
-                plan = plan.patch(
-                        claim,
-                        Map.of(
-                                "metadata",
-                                Map.of("resourceVersion", version, "annotations", Map.of(annotation(), ""))));
+                var meta = Map.of("resourceVersion", version, "annotations", Map.of(annotation(), ""));
+                plan = plan.patch(claim, Map.of("metadata", meta));
             }
         }
         return plan;
     }
 
-    <T> Plan<T> mark(Plan<T> plan, String text) {
+    /** The steps after the work: the marks, and then the record for a rollback, which at no moment lacks its claims. */
+    <T> Plan<T> finish(Plan<T> plan, Work work) {
+        if (present.isEmpty()) {
+            return plan;
+        }
+        String entry = ClaimsOfRecord.format(work.value(), uids());
+        String both = seen.remembered(work.record())
+                .filter(former -> !former.equals(work.value()))
+                .map(former -> entry + ";" + ClaimsOfRecord.format(former, ""))
+                .orElse(entry);
+        return bind(bind(mark(plan, work.text()), work, both).remember(work.record(), work.value()), work, entry);
+    }
+
+    private <T> Plan<T> mark(Plan<T> plan, String text) {
         for (V1PersistentVolumeClaim claim : present.values()) {
             if (!read(claim).equals(Optional.of(text))) {
                 plan = plan.patch(claim, Map.of("metadata", Map.of("annotations", Map.of(annotation(), text))));
@@ -148,42 +199,39 @@ public final class MarkedClaims {
         return plan;
     }
 
-    /** Ties a record of the resource to these claims, unless it has its claims already. */
-    <T> Plan<T> bind(Plan<T> plan, String record) {
-        return seen.remembered(record)
-                .map(value -> Remembered.keyOfClaims(record, value))
-                .filter(binding ->
-                        !present.isEmpty() && seen.remembered(binding).isEmpty())
-                .map(binding -> plan.remember(binding, uids()))
+    /** Preserves what is known of earlier work: new replicas get its mark, and its record is tied to these claims. */
+    Plan<Void> preserve(Work work) {
+        Plan<Void> none = Plan.withoutStatus();
+        Plan<Void> plan = text().map(text -> mark(none, text)).orElse(none);
+        return seen.remembered(work.record())
+                .filter(any -> !present.isEmpty() && findRecordedUids(work).isEmpty())
+                .map(value -> bind(plan, work, ClaimsOfRecord.format(value, uids())))
                 .orElse(plan);
     }
 
-    /** Writes the record that {@code oncePer} would find after a rollback. At no moment does the record lack its claims. */
-    <T> Plan<T> record(Plan<T> plan, String record, String value) {
-        Plan<T> recorded =
-                plan.remember(Remembered.keyOfClaims(record, value), uids()).remember(record, value);
-        return seen.remembered(record)
-                .filter(former -> !former.equals(value))
-                .map(former -> recorded.forget(Remembered.keyOfClaims(record, former)))
-                .orElse(recorded);
+    /** The claims of the stored record, whichever text that is for. */
+    private Optional<String> findRecordedUids(Work work) {
+        return ClaimsOfRecord.find(work.record(), seen::remembered);
+    }
+
+    private static <T> Plan<T> bind(Plan<T> plan, Work work, String entries) {
+        return plan.remember(ClaimsOfRecord.keyOf(work.record()), entries);
     }
 
     /** The statement that runs an action once for a text. */
     public ActionOnClaims planAction(String text, ExternalAction action) {
-        Plan<Void> none = Plan.withoutStatus();
-        if (isDone(checkText(text), key, text)) {
-            return new ActionOnClaims(
-                    action, places(), bind(mark(none, text), key).steps(), Optional.empty());
-        }
-        Optional<String> obstacle = findObstacle(text).map(WorkloadProgress::message);
-        Plan<Void> plan = bind(none, key);
-        if (obstacle.isEmpty()) {
+        var work = new Work(checkText(text), key, text);
+        boolean done = isDone(work);
+        Plan<Void> known = done ? finish(Plan.withoutStatus(), work) : preserve(work);
+        Optional<String> obstacle = findObstacle(work).filter(any -> !done).map(WorkloadProgress::message);
+        Plan<Void> plan = known;
+        if (!done && obstacle.isEmpty()) {
             // this value is never stored. It tells this run from that of an equal action for other claims or another
             // text
             String run = Remembered.hash(new JsonPrimitive(uids() + text));
-            plan = mark(begin(plan).runOnce(Remembered.hashed("child.mark", toString()), run, action), text);
+            plan = finish(begin(known, work).runOnce(Remembered.hashed("child.mark", key), run, action), work);
         }
-        return new ActionOnClaims(action, places(), plan.steps(), obstacle);
+        return new ActionOnClaims(action, key, toMarks(known), plan.steps(), obstacle);
     }
 
     /** The UIDs of the claims, with commas between them. */
@@ -207,11 +255,12 @@ public final class MarkedClaims {
         return new PendingMark(key, text, uids);
     }
 
-    /** One text for each annotation that belongs to this mark. */
-    public List<String> places() {
-        return names.stream()
-                .map(name -> "the mark " + key + " of the claim " + name)
-                .toList();
+    Marks toMarks(Plan<?> known) {
+        return new Marks(
+                names.stream()
+                        .map(name -> "the mark " + key + " of the claim " + name)
+                        .toList(),
+                known.steps());
     }
 
     private String annotation() {

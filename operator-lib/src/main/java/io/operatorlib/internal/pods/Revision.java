@@ -109,8 +109,13 @@ public record Revision(String written, String planned, String normal, boolean of
                 && of(live).filter(this::is).isPresent()
                 && Optional.ofNullable(meta.getLabels())
                         .map(all -> all.get(COMPLETED))
-                        .filter(this::is)
+                        .filter(label -> label.equals(formatCompleted(of(live).orElseThrow(), live)))
                         .isPresent();
+    }
+
+    /** The value of {@link #COMPLETED}. With the UID, it does not count for a workload that was restored from a backup. */
+    public static String formatCompleted(String hash, KubernetesObject live) {
+        return hash + "." + live.getMetadata().getUid();
     }
 
     /** Tells whether a stored hash is of this input. */

@@ -1,6 +1,7 @@
 package io.operatorlib.enginetests.rules;
 
 import static io.operatorlib.enginetests.rules.Apps.APP;
+import static io.operatorlib.enginetests.rules.Apps.FINALIZER;
 import static io.operatorlib.enginetests.rules.Apps.claim;
 import static io.operatorlib.enginetests.rules.Apps.controller;
 import static io.operatorlib.enginetests.rules.Apps.job;
@@ -129,13 +130,14 @@ class ClaimMarkTest {
         assertImports(2);
     }
 
-    @Test
-    void eachFormCountsTheJobsThatTheOtherHasRun() {
-        start(Form.EXPIRING_JOB, /* onClaim= */ true);
+    @ParameterizedTest
+    @EnumSource
+    void aRecordAndAMarkEachCountTheWorkOfTheOther(Form form) {
+        start(form, /* onClaim= */ true);
         apps.declare("a", "first");
-        start(Form.EXPIRING_JOB, /* onClaim= */ false);
+        start(form, /* onClaim= */ false);
         apps.declare("a", "second");
-        start(Form.EXPIRING_JOB, /* onClaim= */ true);
+        start(form, /* onClaim= */ true);
 
         assertImports(2);
         assertThat(readMark(0)).isEqualTo("second");
@@ -227,15 +229,72 @@ class ClaimMarkTest {
         assertImports(1);
     }
 
-    @Test
-    void aMarkThatSomebodyElseChangesStartsNoSecondImport() {
-        start(Form.JOB, /* onClaim= */ true);
+    @ParameterizedTest
+    @EnumSource
+    void aMarkThatSomebodyElseChangesRepeatsTheWorkOnlyIfItIsEmpty(Form form) {
+        start(form, /* onClaim= */ true);
         apps.declare("a", "dump");
 
         setMark("theirs");
 
         assertThat(countImports()).isOne();
         assertThat(apps.condition("a", "Ready")).contains("somebody has changed the mark import of data-a-db-0");
+        setMark("");
+        assertImports(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theSwitchMarksTheClaimAlthoughThePlanStopsAtASickDatabase(Form form) {
+        start(form, /* onClaim= */ false);
+        apps.declare("a", "dump");
+        apps.brokenImages.add("db:1");
+        apps.cluster.delete(V1Pod.class, "a-db-0");
+        apps.settle();
+
+        start(form, /* onClaim= */ true);
+
+        assertThat(readMark(0)).isEqualTo("dump");
+        apps.brokenImages.clear();
+        loseVolumes(0);
+        assertImports(2);
+    }
+
+    @Test
+    void theSwitchDuringATypoKeepsTheEarlierSuccess() {
+        start(Form.JOB, /* onClaim= */ false);
+        apps.declare("a", "dump");
+        image = "broken";
+        apps.declare("a", "typo");
+        start(Form.JOB, /* onClaim= */ true);
+        apps.declare("a", "another typo");
+
+        apps.declare("a", "dump");
+
+        assertImports(3);
+    }
+
+    @Test
+    void aCleanupCanDeleteTheClaimAfterItsWork() {
+        apps.start(
+                Defaults.V0_4,
+                controller()
+                        .reconcile(seen -> plan().apply(claim(seen, "data")))
+                        .cleanup(FINALIZER, seen -> {
+                            var plan = plan().applyAndWait(
+                                            job(seen, "wipe").onceOn(ClaimMark.of(seen, "wipe", "a-data"), "yes"));
+                            return seen.owned(V1PersistentVolumeClaim.class, "a-data")
+                                    .map(plan::delete)
+                                    .orElse(plan)
+                                    .waitUntil(seen.spec().text().equals("go"), "the test goes on");
+                        }));
+        apps.declare("a", "");
+        apps.delete("a");
+
+        apps.declare("a", "go");
+
+        assertThat(apps.exists("a")).isFalse();
+        assertThat(apps.countJobs()).isOne();
     }
 
     @Test
@@ -328,6 +387,7 @@ class ClaimMarkTest {
 
     private void loseVolumes(int... ordinals) {
         IntStream.of(ordinals).forEach(this::deleteClaim);
+        apps.sim.pass(Duration.ofSeconds(1));
         IntStream.of(ordinals).forEach(i -> apps.cluster.delete(V1Pod.class, "a-db-" + i));
         apps.settle();
     }

@@ -92,19 +92,29 @@ class FailedPollTest {
         var slow = Controller.of(APP)
                 .polls(Remote.class, Duration.ofHours(1), seen -> {
                     apps.scheduler().sleep(Duration.ofSeconds(3));
+                    if (down) {
+                        throw new IOException("503");
+                    }
                     return new Remote("");
                 })
-                .reconcile(seen -> plan());
+                .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")));
         apps.start(Defaults.V0_4, slow);
         apps.declare("a", "small");
 
         apps.cluster.edit(APP, "a", spec -> new Spec("large"));
         apps.sim.pass(Duration.ofSeconds(2));
         assertThat(apps.reconciled("a")).startsWith("False PollPending");
+        assertThat(apps.condition("a", "Ready")).startsWith("Unknown");
         apps.settle();
         assertThat(apps.reconciled("a")).startsWith("True");
 
         JsonObject before = apps.get("a");
+        apps.start(Defaults.V0_4, slow);
+        assertThat(apps.get("a")).isEqualTo(before);
+
+        down = true;
+        apps.declare("a", "huge");
+        before = apps.get("a");
         apps.start(Defaults.V0_4, slow);
         assertThat(apps.get("a")).isEqualTo(before);
     }

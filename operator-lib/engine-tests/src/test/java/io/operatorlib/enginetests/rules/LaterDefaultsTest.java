@@ -12,7 +12,9 @@ import static io.operatorlib.enginetests.rules.Apps.pods;
 import static io.operatorlib.enginetests.rules.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
@@ -29,6 +31,7 @@ import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Status;
 import io.operatorlib.internal.json.Json;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -99,6 +102,28 @@ class LaterDefaultsTest {
 
         assertThat(apps.has(V1ConfigMap.class, "a-two")).isTrue();
         assertThat(apps.reconciled("a")).startsWith("False Waiting");
+    }
+
+    @Test
+    void aRestoredWorkloadHasToBecomeCompleteAgain() {
+        apps.start(
+                Defaults.V0_4,
+                controller()
+                        .reconcile(seen -> plan().apply(server(seen, "web"))
+                                .runOnce("dns", seen.spec().text(), new Call("dns"))));
+        apps.declare("a", "one");
+        JsonObject backup = apps.cluster
+                .get("/apis/apps/v1/namespaces/default/deployments/a-server")
+                .orElseThrow();
+        Json.object(backup, "metadata").keySet().removeAll(List.of("uid", "resourceVersion"));
+        apps.brokenImages.add("web");
+        apps.cluster.delete(V1Deployment.class, "a-server");
+        apps.cluster.create(backup);
+        apps.settle();
+
+        apps.declare("a", "two");
+
+        assertThat(apps.calls).hasSize(1);
     }
 
     static Stream<Arguments> backups() {

@@ -63,7 +63,7 @@ public final class FailureCauses {
                     StepRefusedException.MOVED -> Cause.OTHER;
             case "NotFound", "Http404", "MethodNotAllowed", "Failed" -> Cause.OTHER;
             case StepRefusedException.SECRET_LOST, StepRefusedException.REPLACING -> Cause.OTHER;
-            case StepRefusedException.SECRET_TERMINATING, MissingAnswers.FAILED -> Cause.OTHER;
+            case StepRefusedException.SECRET_TERMINATING, MissingAnswers.FAILED, MissingAnswers.PENDING -> Cause.OTHER;
             case StepRefusedException.SECRET_PROTECTED -> Cause.RECONCILER_FAILED;
             default -> unlisted(reason);
         };

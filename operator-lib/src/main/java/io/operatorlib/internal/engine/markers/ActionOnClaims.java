@@ -8,9 +8,10 @@ import java.util.Optional;
 /**
  * The statement of {@link io.operatorlib.Plan#runOnceOn}.
  *
- * @param marks those that it writes, one for each claim
+ * @param key that of the mark, and of the record on the resource
  * @param steps what is left to do now: the action, and the writes of its mark
  * @param obstacle why the action cannot run yet
  */
-public record ActionOnClaims(ExternalAction action, List<String> marks, List<Step> steps, Optional<String> obstacle)
+public record ActionOnClaims(
+        ExternalAction action, String key, Marks marks, List<Step> steps, Optional<String> obstacle)
         implements ExternalAction {}

@@ -13,13 +13,7 @@ import java.util.List;
  * @param complete whether the step is done
  * @param progress a message for people
  * @param awaited whether all later steps wait until the rollout is complete
- * @param marks those that the Job writes, one for each claim
  */
 public record RolloutSteps(
-        KubernetesObject workload,
-        List<Step> steps,
-        boolean complete,
-        String progress,
-        boolean awaited,
-        List<String> marks)
+        KubernetesObject workload, List<Step> steps, boolean complete, String progress, boolean awaited, Marks marks)
         implements ExternalAction {}

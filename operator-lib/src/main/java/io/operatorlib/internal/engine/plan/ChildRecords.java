@@ -11,6 +11,7 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.engine.write.Siblings;
 import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.ClaimsOfRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Remembered;
@@ -95,8 +96,7 @@ final class ChildRecords {
         for (String topic : child.kind().equals(JOBS) ? JobRun.TOPICS : List.of("secret")) {
             String record = objects.keyOf(topic, child.key(), from);
             keys.add(record);
-            objects.remembered(attempt, record, from)
-                    .ifPresent(value -> keys.add(Remembered.keyOfClaims(record, value)));
+            keys.add(ClaimsOfRecord.keyOf(record));
         }
         return objects.memory().forget(attempt, keys, from);
     }

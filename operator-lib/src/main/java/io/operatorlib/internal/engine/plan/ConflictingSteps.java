@@ -22,14 +22,28 @@ final class ConflictingSteps {
         Stream.concat(
                         tree.findAll(Node.Workload.class).stream()
                                 .map(Node.Workload::rollout)
-                                .filter(rollout -> !rollout.marks().isEmpty() && jobs.add(rollout.workload()))
-                                .flatMap(rollout -> rollout.marks().stream()),
-                        tree.findAll(Node.OnClaims.class).stream().flatMap(work -> work.statement().marks().stream()))
+                                .filter(rollout -> !rollout.marks().names().isEmpty() && jobs.add(rollout.workload()))
+                                .flatMap(rollout -> rollout.marks().names().stream()),
+                        tree.findAll(Node.OnClaims.class).stream()
+                                .flatMap(work -> work.statement().marks().names().stream()))
                 .filter(mark -> !marks.add(mark))
                 .findFirst()
                 .ifPresent(mark -> {
                     throw new IllegalArgumentException("two steps write " + mark + ": give each step a key of its own");
                 });
+    }
+
+    /** Throws {@link IllegalArgumentException} if another step writes the record of an action on claims. */
+    static void checkRecordsOfMarks(PlanTree tree) {
+        var keys = new HashSet<String>();
+        tree.findAll(Node.Value.class).forEach(value -> keys.add(value.step().key()));
+        tree.findAll(Node.Action.class).forEach(action -> action.record().ifPresent(value -> keys.add(value.key())));
+        for (Node.OnClaims work : tree.findAll(Node.OnClaims.class)) {
+            if (!keys.add(work.statement().key())) {
+                throw new IllegalArgumentException("runOnceOn and another step have the key "
+                        + work.statement().key() + ": give each action a key of its own, also on different claims");
+            }
+        }
     }
 
     /** Throws {@link IllegalArgumentException} for two different rollouts of one workload, unless the plan stops between them. */

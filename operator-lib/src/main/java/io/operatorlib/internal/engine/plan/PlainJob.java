@@ -27,7 +27,9 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
                     "the Job of another resource's cleanup has this name, and is deleted when it has ended");
         }
         if (other.isPresent() && precedesCleanup(other.get())) {
-            return replace(other.get(), "the Job from before the deletion is replaced when it has ended");
+            return replace(
+                    other.get(),
+                    "the Job from before the deletion is replaced when it has ended, or when you delete it");
         }
         try {
             run.write(name, step, run.from());

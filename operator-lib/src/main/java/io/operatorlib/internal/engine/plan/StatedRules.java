@@ -23,6 +23,7 @@ record StatedRules<S, T>(PlanRun<S, T> run) implements PlanRules {
                     "a cleanup cannot prune: remove the step, because Kubernetes deletes the children afterwards, or use Plan.delete");
         }
         ConflictingSteps.checkMarks(tree);
+        ConflictingSteps.checkRecordsOfMarks(tree);
         if (run.rules().refusesConflictingRollouts()) {
             ConflictingSteps.checkRollouts(tree);
         }

@@ -17,6 +17,9 @@ public interface StepRule {
     /** Called in place of {@link #carryOut} if the sequence stops at this step. */
     default void noteSkipped(String name) {}
 
+    /** Called for a step that is skipped because its plan has stopped, to store what is known to have happened. */
+    default void storeFacts() throws Exception {}
+
     /** The later steps of a sequence that a waiting step holds back. */
     enum Hold {
         NONE,

@@ -27,6 +27,9 @@ import java.util.Optional;
 final class TreeWalk<S, T> {
     private final PlanRun<S, T> run;
     private final StepLog log;
+    /** False for a plan that was refused, and for a part that is not due. */
+    private final boolean isActive;
+
     private Hold hold;
 
     /** The first waiting step of this sequence, or of those around it. */
@@ -43,7 +46,8 @@ final class TreeWalk<S, T> {
         }
     }
 
-    private TreeWalk(PlanRun<S, T> run, Hold hold, Optional<StepLog.Open> awaited) {
+    private TreeWalk(PlanRun<S, T> run, Hold hold, Optional<StepLog.Open> awaited, boolean isActive) {
+        this.isActive = isActive;
         this.run = run;
         this.log = run.log();
         this.hold = hold;
@@ -51,11 +55,11 @@ final class TreeWalk<S, T> {
     }
 
     static void runAll(PlanRun<?, ?> run, List<Node> nodes) throws InterruptedException {
-        new TreeWalk<>(run, Hold.NONE, Optional.empty()).walk(nodes);
+        new TreeWalk<>(run, Hold.NONE, Optional.empty(), /* isActive= */ true).walk(nodes);
     }
 
     static void skipAll(PlanRun<?, ?> run, List<Node> nodes) throws InterruptedException {
-        new TreeWalk<>(run, Hold.ALL, Optional.empty()).walk(nodes);
+        new TreeWalk<>(run, Hold.ALL, Optional.empty(), /* isActive= */ false).walk(nodes);
     }
 
     private void walk(List<Node> nodes) throws InterruptedException {
@@ -68,7 +72,7 @@ final class TreeWalk<S, T> {
     private void visit(Node node) throws InterruptedException {
         if (node instanceof Node.Independent) {
             int before = log.failures().size();
-            new TreeWalk<>(run, hold, awaited).walk(node.nodes());
+            new TreeWalk<>(run, hold, awaited, isActive).walk(node.nodes());
             log.markIndependent(before);
         } else if (node instanceof Node.Together group) {
             if (hold != Hold.ALL) {
@@ -115,6 +119,9 @@ final class TreeWalk<S, T> {
                 hold = Hold.ALL;
             }
             if (hold == Hold.ALL) {
+                if (isActive) {
+                    rule.storeFacts();
+                }
                 log.add(name, StepState.SKIPPED, "");
             } else {
                 end(name, rule.carryOut(name));
@@ -122,7 +129,7 @@ final class TreeWalk<S, T> {
         } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
             throw e;
         } catch (Exception e) {
-            if (StepRefusedException.onlyDelays(e)) {
+            if (hold != Hold.ALL && StepRefusedException.onlyDelays(e)) {
                 endDelayed(node, name, e);
             } else {
                 log.add(name, StepState.FAILED, "");

@@ -5,12 +5,14 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ClaimsOfRecord;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.pods.JobRun;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -94,8 +96,9 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
     private static Set<String> findKeysOnClaims(Map<String, String> values) {
         var keys = new HashSet<String>();
         values.forEach((key, value) -> {
-            if (values.containsKey(Remembered.keyOfClaims(key, value))) {
-                keys.addAll(List.of(key, Remembered.keyOfClaims(key, value)));
+            if (ClaimsOfRecord.find(key, other -> Optional.ofNullable(values.get(other)))
+                    .isPresent()) {
+                keys.addAll(List.of(key, ClaimsOfRecord.keyOf(key)));
             }
         });
         values.forEach((key, value) -> {

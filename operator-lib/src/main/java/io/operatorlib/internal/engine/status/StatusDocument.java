@@ -8,7 +8,6 @@ import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -259,14 +258,25 @@ public final class StatusDocument {
                 .isPresent();
     }
 
-    /** Reports that a plan was made without the answer of a poll. A verdict on the same generation stays, as after a restart. */
-    void awaitPoll(String message) {
-        if (condition(stored, Condition.RECONCILED)
-                .filter(last -> Json.number(0, last, GENERATION) == generation)
-                .isPresent()) {
-            keep(Condition.RECONCILED);
-        } else {
-            report(Condition.of(Condition.RECONCILED, false, MissingAnswers.PENDING, message));
+    /**
+     * Reports that a plan was made before a poll had ended. A verdict on the same generation stays, as after a restart.
+     *
+     * @param harmless whether {@code Ready} may be true without the answer
+     */
+    void awaitPoll(Outcome.Failed poll, boolean harmless) {
+        Optional<JsonObject> verdict =
+                condition(stored, Condition.RECONCILED).filter(last -> Json.number(0, last, GENERATION) == generation);
+        if (verdict.isEmpty()) {
+            report(reconciled(poll));
+            doubtReady(harmless ? new Outcome.Done() : poll, Optional::empty);
+            return;
+        }
+        keep(Condition.RECONCILED);
+        JsonObject ready = reported.get(Condition.READY);
+        if (!holds(verdict.get())
+                && ready != null
+                && (holds(ready) || Json.text(ready, "reason").equals(NOT_RECONCILED))) {
+            keep(Condition.READY);
         }
     }
 

@@ -372,7 +372,8 @@ public final class StatusWriter<S, T> {
         complete(document, attempt, object, generation, outcome);
         pendingPoll
                 .filter(any -> form.isOpen())
-                .ifPresent(poll -> document.awaitPoll(poll.step() + ": " + poll.message()));
+                .map(poll -> new Outcome.Failed(poll.step(), poll.reason(), poll.message(), scheduler.now(), 1))
+                .ifPresent(poll -> document.awaitPoll(poll, isHarmless(poll)));
         return document.json();
     }
 

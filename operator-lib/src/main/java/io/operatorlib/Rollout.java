@@ -14,7 +14,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
-import io.operatorlib.internal.engine.markers.Marks;
+import io.operatorlib.internal.engine.markers.Facts;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -216,7 +216,7 @@ public final class Rollout {
         annotations.put(Revision.ANNOTATION, revision.written());
         if (hasBeenComplete()) {
             var labels = new TreeMap<>(Objects.requireNonNullElse(meta.getLabels(), Map.<String, String>of()));
-            labels.put(Revision.COMPLETED, Revision.formatCompleted(revision.written(), live.orElseThrow()));
+            labels.put(Revision.COMPLETED, completedLabel());
             meta.labels(labels);
         }
         return with(desired, meta.namespace(key.namespace()).name(key.name()).annotations(annotations));
@@ -268,7 +268,24 @@ public final class Rollout {
                 complete() || (!awaited && hasBeenComplete()),
                 progress.get().message(),
                 awaited,
-                mark == null ? Marks.NONE : jobOn(mark).marks()));
+                findFacts()));
+    }
+
+    private Facts findFacts() {
+        if (mark != null) {
+            return jobOn(mark).facts();
+        }
+        return hasBeenComplete()
+                ? new Facts(
+                        List.of(),
+                        Plan.withoutStatus()
+                                .label(live.orElseThrow(), Revision.COMPLETED, completedLabel())
+                                .steps())
+                : Facts.NONE;
+    }
+
+    private String completedLabel() {
+        return Revision.formatCompleted(revision.written(), live.orElseThrow());
     }
 
     private <T> Plan<T> addSteps(Plan<T> plan) {

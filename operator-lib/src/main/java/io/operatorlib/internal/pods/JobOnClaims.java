@@ -3,7 +3,7 @@ package io.operatorlib.internal.pods;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Plan;
-import io.operatorlib.internal.engine.markers.Marks;
+import io.operatorlib.internal.engine.markers.Facts;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * <p><b>Flow.</b> Wait for the claims → create the Job with its {@link PendingMark} → the engine moves that to the claims when the Job has
  * succeeded → write the record of {@code oncePer}, for a rollback → set the TTL.
  *
- * <p><b>Limits.</b> A Job that disappears before the operator has seen it succeed counts as interrupted, and runs again.
+ * <p><b>Limits.</b> A Job that disappears before the claims have their mark counts as interrupted, and runs again.
  */
 public final class JobOnClaims {
     /** The UIDs of the claims for which a Job runs. */
@@ -35,9 +35,14 @@ public final class JobOnClaims {
         this.done = claims.isDone(work);
     }
 
-    public Marks marks() {
+    public Facts facts() {
         Decision next = decide();
-        return claims.toMarks(next.progress().complete() ? next.plan() : claims.preserve(work));
+        // even a finished pod keeps a deleted claim from going, and the plan may be waiting for just that
+        boolean hasLostClaims = run.live
+                .flatMap(job -> Revision.readAnnotation(job, CLAIMS))
+                .filter(uids -> !claims.includeAny(uids))
+                .isPresent();
+        return claims.toFacts(next.progress().complete() || hasLostClaims ? next.plan() : claims.preserve(work));
     }
 
     public Decision decide() {

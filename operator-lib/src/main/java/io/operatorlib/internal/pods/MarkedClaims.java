@@ -8,7 +8,7 @@ import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.engine.markers.ActionOnClaims;
-import io.operatorlib.internal.engine.markers.Marks;
+import io.operatorlib.internal.engine.markers.Facts;
 import io.operatorlib.internal.kube.ClaimsOfRecord;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.kube.Remembered;
@@ -231,7 +231,7 @@ public final class MarkedClaims {
             String run = Remembered.hash(new JsonPrimitive(uids() + text));
             plan = finish(begin(known, work).runOnce(Remembered.hashed("child.mark", key), run, action), work);
         }
-        return new ActionOnClaims(action, key, toMarks(known), plan.steps(), obstacle);
+        return new ActionOnClaims(action, key, toFacts(known), plan.steps(), obstacle);
     }
 
     /** The UIDs of the claims, with commas between them. */
@@ -255,8 +255,8 @@ public final class MarkedClaims {
         return new PendingMark(key, text, uids);
     }
 
-    Marks toMarks(Plan<?> known) {
-        return new Marks(
+    Facts toFacts(Plan<?> known) {
+        return new Facts(
                 names.stream()
                         .map(name -> "the mark " + key + " of the claim " + name)
                         .toList(),

@@ -275,6 +275,24 @@ class ClaimMarkTest {
     }
 
     @Test
+    void theJobGoesWithItsClaimAlthoughThePlanWaitsForThatClaim() {
+        apps.start(
+                Defaults.V0_4,
+                controller()
+                        .reconcile(seen -> plan().apply(claim(seen, "data"))
+                                .applyAndWait(
+                                        job(seen, "import").onceOn(ClaimMark.of(seen, "import", "a-data"), "dump"))));
+        apps.declare("a", "");
+        assertThat(apps.has(V1Job.class, "a-job")).isTrue();
+
+        apps.cluster.delete(CLAIMS + "/a-data");
+        apps.settle();
+
+        assertThat(apps.reconciled("a")).contains("is still being deleted");
+        assertThat(apps.cluster.list("/api/v1/namespaces/default/pods")).isEmpty();
+    }
+
+    @Test
     void aCleanupCanDeleteTheClaimAfterItsWork() {
         apps.start(
                 Defaults.V0_4,

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.rules;
 
+import static io.operatorlib.enginetests.rules.Apps.APP;
 import static io.operatorlib.enginetests.rules.Apps.FINALIZER;
 import static io.operatorlib.enginetests.rules.Apps.claim;
 import static io.operatorlib.enginetests.rules.Apps.controller;
@@ -28,8 +29,10 @@ import io.operatorlib.Pods;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.rules.Apps.Call;
+import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
 import io.operatorlib.internal.json.Json;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +125,30 @@ class LaterDefaultsTest {
         apps.settle();
 
         apps.declare("a", "two");
+
+        assertThat(apps.calls).hasSize(1);
+    }
+
+    @Test
+    void aRolloutAlsoCountsIfItCompletesWhileThePlanStopsBeforeIt() {
+        apps.start(
+                Defaults.V0_4,
+                controller()
+                        .reconcile(seen -> plan().waitUntil(!seen.spec().text().equals("paused"), "the pause ends")
+                                .apply(server(seen, "web"))
+                                .runOnce("dns", "yes", new Call("dns"))));
+        apps.cluster.create(APP, "a", new Spec(""));
+        apps.sim.pass(Duration.ofSeconds(1));
+        apps.declare("a", "paused");
+        apps.brokenImages.add("web");
+        apps.cluster.delete(
+                V1Pod.class,
+                Json.key(apps.cluster.list("/api/v1/namespaces/default/pods").get(0))
+                        .name());
+        apps.settle();
+        assertThat(apps.calls).isEmpty();
+
+        apps.declare("a", "");
 
         assertThat(apps.calls).hasSize(1);
     }

@@ -13,5 +13,5 @@ import java.util.Optional;
  * @param obstacle why the action cannot run yet
  */
 public record ActionOnClaims(
-        ExternalAction action, String key, Marks marks, List<Step> steps, Optional<String> obstacle)
+        ExternalAction action, String key, Facts facts, List<Step> steps, Optional<String> obstacle)
         implements ExternalAction {}

@@ -15,5 +15,5 @@ import java.util.List;
  * @param awaited whether all later steps wait until the rollout is complete
  */
 public record RolloutSteps(
-        KubernetesObject workload, List<Step> steps, boolean complete, String progress, boolean awaited, Marks marks)
+        KubernetesObject workload, List<Step> steps, boolean complete, String progress, boolean awaited, Facts facts)
         implements ExternalAction {}

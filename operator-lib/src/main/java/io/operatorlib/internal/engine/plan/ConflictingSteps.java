@@ -22,10 +22,10 @@ final class ConflictingSteps {
         Stream.concat(
                         tree.findAll(Node.Workload.class).stream()
                                 .map(Node.Workload::rollout)
-                                .filter(rollout -> !rollout.marks().names().isEmpty() && jobs.add(rollout.workload()))
-                                .flatMap(rollout -> rollout.marks().names().stream()),
+                                .filter(rollout -> !rollout.facts().marks().isEmpty() && jobs.add(rollout.workload()))
+                                .flatMap(rollout -> rollout.facts().marks().stream()),
                         tree.findAll(Node.OnClaims.class).stream()
-                                .flatMap(work -> work.statement().marks().names().stream()))
+                                .flatMap(work -> work.statement().facts().marks().stream()))
                 .filter(mark -> !marks.add(mark))
                 .findFirst()
                 .ifPresent(mark -> {

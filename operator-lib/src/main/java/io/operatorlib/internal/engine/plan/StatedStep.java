@@ -7,7 +7,7 @@ import io.operatorlib.ObjectKind;
 import io.operatorlib.Step;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.markers.Marks;
+import io.operatorlib.internal.engine.markers.Facts;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.kube.KindRef;
@@ -71,10 +71,10 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
     /** Otherwise a sick database would keep its claims from being marked, just when a user is likely to replace one. */
     @Override
     public void storeFacts() throws Exception {
-        Marks marks = node instanceof Node.Workload workload
-                ? workload.rollout().marks()
-                : node instanceof Node.OnClaims work ? work.statement().marks() : Marks.NONE;
-        for (Step step : marks.facts()) {
+        Facts facts = node instanceof Node.Workload workload
+                ? workload.rollout().facts()
+                : node instanceof Node.OnClaims work ? work.statement().facts() : Facts.NONE;
+        for (Step step : facts.steps()) {
             if (!(step instanceof Step.Keep)) {
                 run.write(run.objects().targets().describe(step), step, run.from());
             }

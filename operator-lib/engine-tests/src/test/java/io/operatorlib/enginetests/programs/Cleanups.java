@@ -2,7 +2,6 @@ package io.operatorlib.enginetests.programs;
 
 import io.operatorlib.enginetests.programs.Program.Option;
 import io.operatorlib.enginetests.programs.Program.Part;
-import io.operatorlib.enginetests.programs.Program.Trait;
 import io.operatorlib.enginetests.programs.Situation.Run;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +61,7 @@ final class Cleanups {
                 };
                 site.require(cleaned, "released without its cleanup", name);
                 site.require(
-                        wasOpen || !part.is(Option.WHEN_OPEN) || !now.program.is(Trait.V0_3),
+                        wasOpen || !part.is(Option.WHEN_OPEN) || !now.program.hasDefaults(),
                         "released while its cleanup waits",
                         name);
             }
@@ -75,9 +74,11 @@ final class Cleanups {
     /** Tells whether the program itself makes the deletion wait for another spec. */
     boolean mayWait() {
         Stream<String> waiting = now.parts().entrySet().stream()
-                .filter(part -> now.isClosed(part.getValue()) || now.hasTypo(part.getValue()))
+                .filter(part -> now.isClosed(part.getValue())
+                        || now.hasTypo(part.getValue())
+                        || site.hasFailedPod(part.getKey()))
                 .map(Map.Entry::getKey);
-        return now.program.is(Trait.V0_3)
+        return now.program.hasDefaults()
                 ? waiting.anyMatch(site::hasFinalizer) && site.reconciled().contains("False")
                 : waiting.findAny().isPresent();
     }

@@ -13,6 +13,7 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +50,16 @@ final class Cluster {
     }
 
     List<Item> list() {
-        return kinds.keySet().stream().flatMap(plural -> list(plural).stream()).toList();
+        return listAll(kinds.keySet());
+    }
+
+    private List<Item> listAll(Collection<String> plurals) {
+        List<Item> all =
+                plurals.stream().flatMap(plural -> list(plural).stream()).toList();
+        if (now.program.tracksContents()) {
+            now.contents.update(all);
+        }
+        return all;
     }
 
     private List<Item> list(String plural) {
@@ -68,7 +78,7 @@ final class Cluster {
 
     /** Adds the Jobs that have just succeeded to the runs. The pod of a cleanup is gone before the next look. */
     void noteSuccesses() {
-        list("pods");
+        listAll(now.program.tracksContents() ? List.of("pods", "persistentvolumeclaims") : List.of("pods"));
     }
 
     private synchronized void noteSuccess(Item pod) {
@@ -166,7 +176,11 @@ final class Cluster {
         return new KubeApi() {
             @Override
             public ApiResponse send(ApiRequest request) {
-                if (request.method() == Method.PATCH && request.body().contains("\"finalizers\"")) {
+                boolean mayRelease =
+                        request.method() == Method.PATCH && request.body().contains("\"finalizers\"");
+                boolean deletesJob =
+                        request.method() == Method.DELETE && request.path().contains("/jobs/");
+                if (mayRelease || (deletesJob && now.program.tracksContents())) {
                     noteSuccesses();
                 }
                 return refuses(request) ? ApiResponse.of(403, "{}") : api.send(request);

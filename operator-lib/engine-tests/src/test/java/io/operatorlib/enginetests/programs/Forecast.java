@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a plan with {@code Defaults.V0_3} must achieve without a person's help, by the manual's page on plans. It reads the parts from
+ * What a plan with {@code Defaults} must achieve without a person's help, by the manual's page on plans. It reads the parts from
  * top to bottom, as they will be when every pod that can start has started. A plan that waits anywhere else waits needlessly.
+ *
+ * <p>A pod that fails after its rollout was complete holds back only {@code applyAndWait}. {@code Defaults.V0_3} breaks that rule.
  */
 final class Forecast {
     /** What the plan does with the next step. */
@@ -34,6 +36,8 @@ final class Forecast {
     private final List<String> differences = new ArrayList<>();
     /** How the parts and the pruning end, in all controllers. */
     private final Set<Flow> ends = EnumSet.noneOf(Flow.class);
+
+    private boolean failedPodKeepsChild;
 
     Forecast(Situation now, Model model) {
         this.now = now;
@@ -57,7 +61,8 @@ final class Forecast {
         }
         now.controllers().forEach(this::readPlan);
         if (reportsStop && !ends.contains(Flow.STOPPED) && !ends.contains(Flow.MAY_HAVE_STOPPED)) {
-            return Optional.of("needless waiting");
+            return Optional.of(
+                    failedPodKeepsChild ? "a failed pod keeps a child that is turned off" : "needless waiting");
         }
         if (!reportsStop && ends.contains(Flow.STOPPED)) {
             return Optional.of("Reconciled=True, and the plan has stopped");
@@ -95,9 +100,16 @@ final class Forecast {
                 || (part.feature() == Feature.CREATED && model.isOrphan(name))) {
             return Flow.MAY_HAVE_STOPPED;
         }
+        if (site.hasFailedPod(name)) {
+            expect(!site.reports(name), "complete with a failed pod", part);
+            if (now.isAwaited(name, part)) {
+                return Flow.STOPPED;
+            }
+        }
         if (flow == Flow.ONLY_ADDS) {
             boolean cannotBeTakenBack = switch (part.feature()) {
                 case BACKUP, REGISTRATION -> model.isMissing(name, part);
+                case INITIALIZED -> !model.volumes.isFilled(name, part);
                 case CREATED ->
                     model.isMissing(name, part)
                             && site.find(name, "configmaps").findAny().isPresent();
@@ -145,6 +157,8 @@ final class Forecast {
                 return Flow.MAY_HAVE_STOPPED;
             }
             expect(false, "a child is left over", part);
+            failedPodKeepsChild |= !now.wants(part)
+                    && now.partsOf(part.controller()).keySet().stream().anyMatch(site::hasFailedPod);
         }
         // the record of a Job or a Secret may be left, although the object is gone
         boolean mayHaveRecord = !site.inputs(name).isEmpty()

@@ -38,6 +38,13 @@ class GeneratedProgramsTest {
         simulateAll(Samples.size("operatorlib.programs", 5, 12), Program::seededWithDefaults);
     }
 
+    @LargeOnly
+    @Test
+    @Sampled
+    void withMarksOnClaimsProgramsAlsoSurviveLostVolumesReinstallationsAndFailedPods() {
+        simulateAll(Samples.size("operatorlib.programs", 4, 12), Program::seededWithVolumes);
+    }
+
     private static void simulateAll(int count, LongFunction<Program> generator) {
         var byRule = new TreeMap<String, String>();
         for (long seed : Program.seeds(count)) {
@@ -111,6 +118,46 @@ class GeneratedProgramsTest {
         assertOnlyFormerRulesBreak(
                 "the last claim with data is lost (COPIED)",
                 Program.of(Trait.PRUNES).part(Feature.COPIED).then(Move.TOGGLE_TYPO, Move.NEXT_VERSION));
+    }
+
+    @LargeOnly
+    @Test
+    void aResumeOrAReinstallationRepeatsAnImportOnlyWithTheEarlierDefaults() {
+        assertOnlyEarlierDefaultsBreak(
+                "an import over existing data (LOADED)",
+                Program.of(Trait.PRUNES)
+                        .part(Feature.LOADED, Option.OPTIONAL)
+                        .then(Move.TOGGLE_EXTRAS, Move.TOGGLE_EXTRAS));
+        assertOnlyEarlierDefaultsBreak(
+                "an import over existing data (INITIALIZED)",
+                Program.of().part(Feature.INITIALIZED).then(Move.REINSTALL));
+    }
+
+    @LargeOnly
+    @Test
+    void anEmptyVolumeIsReadyOnlyWithTheEarlierDefaults() {
+        for (Feature feature : List.of(Feature.LOADED, Feature.INITIALIZED)) {
+            assertOnlyEarlierDefaultsBreak(
+                    "ready on an empty volume (" + feature + ")",
+                    Program.of().part(feature).then(Move.LOSE_VOLUMES));
+        }
+    }
+
+    @LargeOnly
+    @Test
+    void aFailedPodKeepsAChildOnlyWithTheEarlierDefaults() {
+        assertOnlyEarlierDefaultsBreak(
+                "a failed pod keeps a child that is turned off",
+                Program.of(Trait.PRUNES)
+                        .part(Feature.SERVER)
+                        .part(Feature.MAP, Option.OPTIONAL)
+                        .then(Move.FAIL_PODS, Move.TOGGLE_EXTRAS));
+    }
+
+    private static void assertOnlyEarlierDefaultsBreak(String rule, Program program) {
+        assertThat(Trial.simulate(program.with(Trait.V0_3)).map(found -> found.rule))
+                .contains(rule);
+        assertThat(Trial.simulate(program.with(Trait.V0_4))).isEmpty();
     }
 
     private static void assertOnlyFormerRulesBreak(String rule, Program program) {

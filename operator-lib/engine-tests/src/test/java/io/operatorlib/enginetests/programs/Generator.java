@@ -39,13 +39,28 @@ final class Generator {
     }
 
     Program drawWithDefaults() {
-        var features = new ArrayList<>(List.of(Feature.values()));
+        var features = new ArrayList<>(EnumSet.range(Feature.MAP, Feature.ACCOUNT));
         // most rules are about steps that wait or have a record, so those count twice
         features.addAll(List.of(Feature.SERVER, Feature.BACKUP, Feature.FILLED, Feature.COPIED));
         var program = new Program(drawTraits(), drawParts(features), List.of()).with(Trait.V0_3);
         program = random.nextInt(10) < 3 ? program.with(Trait.TOGETHER) : program;
         for (int left = random.nextInt(3, 6); left > 0; left--) {
             program = addEpisode(program);
+        }
+        return program;
+    }
+
+    Program drawWithVolumes() {
+        var features = new ArrayList<>(List.of(Feature.values()));
+        // about half of the parts write to a volume or have a pod that can fail
+        features.addAll(List.of(Feature.SERVER, Feature.SERVER, Feature.FILLED, Feature.COPIED));
+        features.addAll(List.of(Feature.LOADED, Feature.LOADED, Feature.LOADED, Feature.INITIALIZED));
+        var program = new Program(drawTraits(), drawParts(features), List.of()).with(Trait.V0_4);
+        // a ClaimMark names a claim in the namespace of its resource
+        program = program.tracksContents() ? program.without(Trait.CLUSTER_SCOPED) : program;
+        program = random.nextInt(10) < 3 ? program.with(Trait.TOGETHER) : program;
+        for (int left = random.nextInt(3, 6); left > 0; left--) {
+            program = random.nextBoolean() ? addLoss(program) : addEpisode(program);
         }
         return program;
     }
@@ -105,6 +120,20 @@ final class Generator {
             case 8 -> addMove(program.then(Move.HURRY, pick(EDITS)));
             case 9 -> addEpisode(program.then(pick(FAULTS), pick(EDITS))).then(Move.END_FAULTS);
             default -> addMove(program);
+        };
+    }
+
+    /** Adds the loss of the volumes, of the resource or of the pods' readiness. */
+    private Program addLoss(Program program) {
+        return switch (random.nextInt(10)) {
+            case 0 -> program.then(Move.LOSE_VOLUMES);
+            case 1 -> addEpisode(program.then(Move.HURRY, Move.LOSE_VOLUMES));
+            case 2 -> program.then(Move.STOP, Move.LOSE_VOLUMES, pick(EDITS), Move.START);
+            case 3 -> program.then(pick(FAULTS), Move.LOSE_VOLUMES, Move.END_FAULTS);
+            case 4 -> addLoss(program.then(Move.HURRY, pick(List.of(Move.LOSE_VOLUMES, Move.NEXT_VERSION))));
+            case 5, 6 -> program.then(Move.REINSTALL);
+            case 7 -> addEpisode(program.then(Move.FAIL_PODS));
+            default -> program.then(Move.FAIL_PODS, Move.TOGGLE_EXTRAS, pick(EDITS));
         };
     }
 

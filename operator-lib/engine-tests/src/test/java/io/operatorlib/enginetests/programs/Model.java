@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a program promises for the resource of one site. It knows the program, the user's moves and the objects of the
@@ -19,7 +20,7 @@ import java.util.Set;
  *
  * <p><b>Flow.</b> {@link #check} holds at all times. After each move, {@link #pending} must become empty. Then {@link
  * #confirm} notes what must not be lost or repeated from then on. {@link Cleanups}, {@link Volumes} and {@link Rotations} have the
- * rules for their subjects. With {@link Trait#V0_3}, {@link StepOrder} finds a step that runs too early, and {@link Forecast} a step
+ * rules for their subjects. With {@code Defaults}, {@link StepOrder} finds a step that runs too early, and {@link Forecast} a step
  * that waits needlessly.
  */
 final class Model {
@@ -37,6 +38,7 @@ final class Model {
     private record Once(String input, int runs) {}
 
     final Site site;
+    final Volumes volumes;
     boolean secretsLost;
     /** Whether the user has just applied an export with records under the same name. */
     boolean mayAsk;
@@ -44,7 +46,6 @@ final class Model {
     final Set<String> secretsLeftBehind = new HashSet<>();
 
     private final Cleanups cleanups;
-    private final Volumes volumes;
     private final Rotations rotations;
     private final StepOrder order;
     private final Situation now;
@@ -65,14 +66,14 @@ final class Model {
         this.cleanups = new Cleanups(now, site);
         this.volumes = new Volumes(now, site);
         this.rotations = new Rotations(now, site);
-        this.order = new StepOrder(now, site);
+        this.order = new StepOrder(now, site, volumes);
         this.parts = now.parts();
     }
 
     private static String plural(Part part) {
         return switch (part.feature()) {
             case MAP, RENAMED, KEPT, CREATED, ROUTED, REMOTE -> "configmaps";
-            case DATABASE -> "statefulsets";
+            case DATABASE, LOADED, INITIALIZED -> "statefulsets";
             case SERVER, ACCOUNT -> "deployments";
             case MIGRATION, IMPORT, FILLED, COPIED -> "jobs";
             case BINDING -> "clusterrolebindings";
@@ -125,7 +126,7 @@ final class Model {
                     "a wanted child is lost",
                     name);
             checkData(name, part, alive);
-            if (now.program.is(Trait.V0_3) && plural(part).equals("jobs") && site.mayBePruned(part)) {
+            if (now.program.hasDefaults() && plural(part).equals("jobs") && site.mayBePruned(part)) {
                 done.remove(name);
             }
             Once once = done.computeIfPresent(
@@ -137,7 +138,7 @@ final class Model {
                     name);
         });
         cleanups.check();
-        if (now.program.is(Trait.V0_3)) {
+        if (now.program.hasDefaults()) {
             order.check();
         }
         if (!mayAsk && !site.choices().isEmpty()) {
@@ -194,6 +195,8 @@ final class Model {
                 !site.value(name, "persistentvolumeclaims", "metadata.uid").isEmpty();
             case ROTATED -> rotations.isCurrent(name);
             case FILLED, COPIED -> volumes.isFilled(name, part);
+            case LOADED, INITIALIZED ->
+                volumes.isFilled(name, part) && !identity(name, part).isEmpty();
             case ACCOUNT -> runs(name, part) > 0 && images.equals("server:" + version);
             case PASSWORD ->
                 passwords.containsKey(name)
@@ -220,7 +223,7 @@ final class Model {
 
     private boolean takesTime(Part part) {
         return switch (part.feature()) {
-            case DATABASE, SERVER, IMPORT, BACKUP, REGISTRATION, FILLED, COPIED, ACCOUNT -> true;
+            case DATABASE, SERVER, IMPORT, BACKUP, REGISTRATION, FILLED, COPIED, ACCOUNT, LOADED, INITIALIZED -> true;
             case MIGRATION -> now.release > 1;
             default -> false;
         };
@@ -238,7 +241,7 @@ final class Model {
                     ? Optional.empty()
                     : Optional.of(site.violation("a deletion hangs"));
         }
-        if (now.program.is(Trait.V0_3)) {
+        if (now.program.hasDefaults()) {
             return new Forecast(now, this).findDifference().map(site::violation);
         }
         if (stopped && (faults || parts.keySet().stream().anyMatch(this::needsUser))) {
@@ -306,12 +309,13 @@ final class Model {
     /** Tells whether the plan has a part whose result the cluster or the status lacks. */
     boolean isMissing(String name, Part part) {
         boolean planned = now.wants(part) && !(part.feature() == Feature.ROUTED && now.forbidding);
-        return planned && (!has(name, part) || lacksPassword(name) || (takesTime(part) && !site.reports(name)));
+        boolean unreported = takesTime(part) && !site.reports(name) && !site.hasFailedPod(name);
+        return planned && (!has(name, part) || lacksPassword(name) || unreported);
     }
 
     boolean isLeftOver(String name, Part part) {
         if (now.program.prunesClaims()
-                && part.feature() != Feature.DATABASE
+                && !plural(part).equals("statefulsets")
                 && site.find(name, "persistentvolumeclaims").anyMatch(claim -> site.isObsolete(claim, part))) {
             return true;
         }
@@ -320,7 +324,9 @@ final class Model {
             case BINDING -> false;
             default -> now.program.is(Trait.PRUNES);
         };
-        return removed && site.find(name, plural(part)).anyMatch(child -> site.isObsolete(child, part));
+        Stream<Item> jobs = part.feature() == Feature.LOADED ? site.find(name, "jobs") : Stream.empty();
+        return removed
+                && Stream.concat(site.find(name, plural(part)), jobs).anyMatch(child -> site.isObsolete(child, part));
     }
 
     /** Called when nothing is pending. */
@@ -348,6 +354,13 @@ final class Model {
         cleanups.onDelete(finalizers, runsBefore);
     }
 
+    void onVolumeLost(Item claim) {
+        claims.remove(claim.part());
+        done.remove(claim.part());
+        volumes.onVolumeLost(claim.part());
+        order.onVolumeLost(claim);
+    }
+
     /** The user has deleted the password of a part on purpose. */
     void onPasswordRetired(String name) {
         passwords.remove(name);
@@ -355,7 +368,7 @@ final class Model {
 
     /** Tells whether an export certainly carries the record of a Job or of an action. */
     boolean hasRecords() {
-        return !done.isEmpty() && !replacedUnseen;
+        return !replacedUnseen && done.keySet().stream().anyMatch(name -> !now.marksClaimOf(name));
     }
 
     /** Gives the objects their new UIDs. Those that the backup lacks get an empty one. */

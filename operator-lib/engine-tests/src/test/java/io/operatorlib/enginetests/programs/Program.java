@@ -28,7 +28,9 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         /** Each event causes a reconcile, and each apply a comparison. */
         NO_SHORTCUTS,
         /** The operator selects {@code Defaults.V0_3}, and states its cleanups, its waiting and its records. */
-        V0_3
+        V0_3,
+        /** The same with {@code Defaults.V0_4}. Work on a volume has its record on the claim. */
+        V0_4
     }
 
     /** What a part of a reconciler does. */
@@ -70,7 +72,11 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         /** Applies a claim whose name has the version, and runs a Job that copies the data from the former claim. */
         COPIED,
         /** Opens an external account and runs a server. Its cleanup waits for the server, runs a last backup and drops the account. */
-        ACCOUNT;
+        ACCOUNT,
+        /** Rolls out a StatefulSet, and runs a Job once to import into its claim. The claim outlives the part and the resource. */
+        LOADED,
+        /** The same with an action in place of the Job. */
+        INITIALIZED;
 
         boolean hasCleanup() {
             return this == BINDING || this == REGISTRATION || this == LAST_BACKUP || this == ACCOUNT;
@@ -82,6 +88,14 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
 
         boolean fillsClaim() {
             return this == FILLED || this == COPIED;
+        }
+
+        boolean fillsStatefulSet() {
+            return this == LOADED || this == INITIALIZED;
+        }
+
+        boolean writesVolume() {
+            return fillsClaim() || fillsStatefulSet();
         }
     }
 
@@ -145,7 +159,13 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         /** Applies an export in a cluster to which the user has brought the claims and the Secrets. */
         EXPORT_WITH_DATA,
         /** Deletes the resource, and applies its export after the cleanup. */
-        EXPORT_DELETE_AND_APPLY
+        EXPORT_DELETE_AND_APPLY,
+        /** Deletes the claims that a Job or an action fills, and the pods of their StatefulSets. Empty claims take their place. */
+        LOSE_VOLUMES,
+        /** Deletes the resource, restarts the operator, and applies the manifest again. */
+        REINSTALL,
+        /** The pods of the complete rollouts stay unready, until {@link #END_FAULTS} or until their workload gets another spec. */
+        FAIL_PODS
     }
 
     record Part(Feature feature, List<Option> options) {
@@ -177,6 +197,23 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         return traits.contains(trait);
     }
 
+    boolean hasDefaults() {
+        return is(Trait.V0_3) || is(Trait.V0_4);
+    }
+
+    boolean marksClaimOf(Feature feature) {
+        return is(Trait.V0_4) && feature.writesVolume();
+    }
+
+    /** Tells whether {@link Contents} judges the volumes of a feature. */
+    boolean tracksContentsOf(Feature feature) {
+        return feature.fillsStatefulSet() || marksClaimOf(feature);
+    }
+
+    boolean tracksContents() {
+        return parts.stream().anyMatch(part -> tracksContentsOf(part.feature()));
+    }
+
     /** Consecutive seeds, or the one of a replay. */
     static List<Long> seeds(int count) {
         Long replay = Long.getLong("operatorlib.programs.replay");
@@ -190,9 +227,14 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         return new Generator(seed).drawForFormerRules();
     }
 
-    /** A program with {@link Trait#V0_3}, which may have every feature and every move. */
+    /** A program with {@link Trait#V0_3}, which adds exports, typos and early deletions. The comparison calls this method too. */
     static Program seededWithDefaults(long seed) {
         return new Generator(seed).drawWithDefaults();
+    }
+
+    /** A program with {@link Trait#V0_4}, which may have every feature and every move. */
+    static Program seededWithVolumes(long seed) {
+        return new Generator(seed).drawWithVolumes();
     }
 
     boolean has(Feature... features) {
@@ -205,7 +247,7 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
 
     /** {@code Defaults.V0_3} demands that the password of a database lives as long as its claim. */
     boolean retainsSecretOf(Feature feature) {
-        return is(Trait.RETAINED_SECRETS) || (is(Trait.V0_3) && feature == Feature.DATABASE);
+        return is(Trait.RETAINED_SECRETS) || (hasDefaults() && feature == Feature.DATABASE);
     }
 
     Program with(Trait more) {
@@ -239,7 +281,9 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         lessOne(parts).forEach(fewer -> all.add(new Program(traits, fewer, history)));
         lessOne(history).forEach(fewer -> all.add(new Program(traits, parts, fewer)));
         // under other rules, the same failure would have another cause
-        traits.stream().filter(trait -> trait != Trait.V0_3).forEach(trait -> all.add(without(trait)));
+        traits.stream()
+                .filter(trait -> trait != Trait.V0_3 && trait != Trait.V0_4)
+                .forEach(trait -> all.add(without(trait)));
         for (int i = 0; i < parts.size(); i++) {
             for (List<Option> fewer : lessOne(parts.get(i).options())) {
                 var plainer = new ArrayList<>(parts);

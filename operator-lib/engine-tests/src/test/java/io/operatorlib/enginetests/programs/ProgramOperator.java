@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One release of the operator that a program describes, written in the way that first comes to mind. */
@@ -75,6 +76,7 @@ final class ProgramOperator {
         }
         var operator = Operator.named("apps").crd(Crd.hub(kind));
         operator = program.is(Trait.V0_3) ? operator.defaults(Defaults.V0_3) : operator;
+        operator = program.is(Trait.V0_4) ? operator.defaults(Defaults.V0_4) : operator;
         for (int number : now.controllers()) {
             operator = operator.controller(controller(number));
         }
@@ -82,10 +84,11 @@ final class ProgramOperator {
                 .retryDelays(Duration.ofSeconds(1), Duration.ofSeconds(3))
                 .plansMay(V1ClusterRoleBinding.class, "create", "patch", "delete");
         options = program.is(Trait.NO_SHORTCUTS) ? options.reconcileAfterOwnWrites() : options;
+        options = referencesClaims() ? options.plansMay(V1PersistentVolumeClaim.class, "patch") : options;
         return operator.namespaces(watched.stream().map(now::namespace).toList())
                 .skipForbiddenNamespaces()
                 .options(
-                        program.is(Trait.EXPLICIT_REMOVAL) && !program.is(Trait.V0_3)
+                        program.is(Trait.EXPLICIT_REMOVAL) && !program.hasDefaults()
                                 ? options.explicitRemoval()
                                 : options);
     }
@@ -99,16 +102,20 @@ final class ProgramOperator {
             String input =
                     call.verb().equals("backup") ? "backup:" + seen.spec().version() : call.verb();
             now.runs.add(new Run(site(seen), call.part(), input));
+            now.contents.onAction(site(seen), call.part());
         });
         made = program.has(Feature.CLAIM, Feature.FILLED, Feature.COPIED)
                 ? made.owns(V1PersistentVolumeClaim.class)
                 : made;
         made = program.has(Feature.PASSWORD, Feature.ROTATED, Feature.DATABASE) ? made.owns(V1Secret.class) : made;
-        made = program.has(Feature.DATABASE) ? made.owns(V1StatefulSet.class) : made;
+        made = program.has(Feature.DATABASE, Feature.LOADED, Feature.INITIALIZED)
+                ? made.owns(V1StatefulSet.class)
+                : made;
         made = program.has(Feature.SERVER, Feature.ACCOUNT) ? made.owns(V1Deployment.class) : made;
         made = program.has(
                         Feature.MIGRATION,
                         Feature.IMPORT,
+                        Feature.LOADED,
                         Feature.LAST_BACKUP,
                         Feature.FILLED,
                         Feature.COPIED,
@@ -129,17 +136,30 @@ final class ProgramOperator {
             made = made.polls(Health.class, Duration.ofSeconds(2), seen -> new Health(true));
         }
         var parts = now.partsOf(number);
+        if (referencesClaims()) {
+            made = made.referencesLocal(
+                    V1PersistentVolumeClaim.class,
+                    resource -> parts.keySet().stream()
+                            .filter(name -> parts.get(name).feature().fillsStatefulSet())
+                            .map(name ->
+                                    Steps.claimOfStatefulSet(resource.meta().name() + "-" + name))
+                            .collect(Collectors.toSet()));
+        }
         for (var part : parts.entrySet()) {
-            if (!program.is(Trait.V0_3)) {
+            if (!program.hasDefaults()) {
                 made = made.finalizer("example.com/" + part.getKey());
             } else if (part.getValue().feature().hasCleanup()) {
                 made = declareCleanup(made, part.getKey(), part.getValue());
             }
         }
         Reconciler<Spec, Status> reconciler =
-                seen -> (program.is(Trait.V0_3) ? reconcileAsStated(seen, parts) : reconcile(seen, parts))
+                seen -> (program.hasDefaults() ? reconcileAsStated(seen, parts) : reconcile(seen, parts))
                         .condition(Condition.of("Controller" + number, true, "Started", "start " + start));
         return now.named() ? made.reconcile("controller-" + number, reconciler) : made.reconcile(reconciler);
+    }
+
+    private boolean referencesClaims() {
+        return program.is(Trait.V0_4) && program.has(Feature.LOADED, Feature.INITIALIZED);
     }
 
     private ResourceKey key(String site) {

@@ -117,6 +117,11 @@ final class Site {
                 .isPresent();
     }
 
+    /** Tells whether a pod of a part has become unready after its rollout was complete. */
+    boolean hasFailedPod(String part) {
+        return find(part, "pods").anyMatch(Readiness::fails);
+    }
+
     boolean existsElsewhere(String part) {
         return cluster.stream()
                 .anyMatch(item -> item.part().equals(part) && !item.site().equals(name));
@@ -149,7 +154,7 @@ final class Site {
     List<String> choices() {
         String suffix = "=" + uid();
         return Stream.of(messages().split(" ", -1))
-                .filter(word -> word.contains(suffix) && isAlive() && now.program.is(Trait.V0_3))
+                .filter(word -> word.contains(suffix) && isAlive() && now.program.hasDefaults())
                 .map(word -> word.substring(0, word.indexOf(suffix)))
                 .distinct()
                 .toList();

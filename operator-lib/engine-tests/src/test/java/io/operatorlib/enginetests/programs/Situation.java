@@ -30,6 +30,7 @@ final class Situation {
     final String id;
 
     final List<Run> runs = new CopyOnWriteArrayList<>();
+    final Contents contents = new Contents(this);
     Spec spec = Spec.FIRST;
     int release = 1;
     int starts;
@@ -69,7 +70,7 @@ final class Situation {
     }
 
     boolean named() {
-        boolean demanded = program.is(Trait.V0_3) && controllers().size() > 1;
+        boolean demanded = program.hasDefaults() && controllers().size() > 1;
         return demanded || program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1);
     }
 
@@ -96,11 +97,15 @@ final class Situation {
 
     /** Tells whether the rollout of a part is one of {@code applyAndWait}. */
     boolean isAwaited(String name, Part part) {
-        return program.is(Trait.V0_3)
+        return program.hasDefaults()
                 && partsOf(part.controller()).entrySet().stream()
                         .dropWhile(other -> !other.getKey().equals(name))
                         .skip(1)
                         .anyMatch(later -> later.getValue().is(Option.WHEN_READY));
+    }
+
+    boolean marksClaimOf(String part) {
+        return program.marksClaimOf(parts().get(part).feature());
     }
 
     boolean hasFaults() {

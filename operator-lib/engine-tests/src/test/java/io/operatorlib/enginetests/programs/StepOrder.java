@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a plan with {@code Defaults.V0_3} must not do yet, by the manual's page on plans.
+ * What a plan with {@code Defaults.V0_3} or later must not do yet, by the manual's page on plans.
  *
  * <p><b>Flow.</b> Each look notes which parts the plan may reach with the present version, and which children it may prune. The pods
  * decide that, and not the operator's reports. A result that no look has allowed is a violation.
@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 final class StepOrder {
     private final Situation now;
     private final Site site;
+    private final Volumes volumes;
     /** The names of parts, each with a version. */
     private final Set<String> reached = new HashSet<>();
     /** The UIDs of children. */
@@ -27,9 +28,10 @@ final class StepOrder {
     private List<Item> formerChildren = List.of();
     private String formerResource = "";
 
-    StepOrder(Situation now, Site site) {
+    StepOrder(Situation now, Site site, Volumes volumes) {
         this.now = now;
         this.site = site;
+        this.volumes = volumes;
     }
 
     void check() {
@@ -57,6 +59,10 @@ final class StepOrder {
         }
         formerChildren = children;
         formerResource = site.uid();
+    }
+
+    void onVolumeLost(Item claim) {
+        prunable.add(claim.uid());
     }
 
     private static boolean goesOnlyByPruning(Item child, Part part) {
@@ -109,6 +115,12 @@ final class StepOrder {
     }
 
     private boolean mayBeComplete(String name, Part part) {
+        if (site.hasFailedPod(name) && now.isAwaited(name, part)) {
+            return false;
+        }
+        if (now.program.tracksContentsOf(part.feature())) {
+            return !now.hasTypo(part) && volumes.isFilled(name, part);
+        }
         return !now.hasTypo(part)
                 && switch (part.feature()) {
                     case SERVER, ACCOUNT -> isRunning(name, "server:" + now.spec.version());

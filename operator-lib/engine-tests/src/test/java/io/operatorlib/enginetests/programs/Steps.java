@@ -15,6 +15,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.operatorlib.ClaimMark;
 import io.operatorlib.Condition;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
@@ -94,11 +95,11 @@ final class Steps {
             case REGISTRATION -> runOnce("register", "yes");
             case LAST_BACKUP -> EMPTY;
             case ROTATED -> EMPTY.generate(secret(meta()).rotatedPer(version.equals("1") ? "" : version));
-            case FILLED ->
-                applyClaim(meta())
-                        .and(roll(Rollout.of(seen, job("fill:" + release)).oncePer("ever")));
+            case FILLED -> applyClaim(meta()).and(roll(fill(childName())));
             case COPIED -> applyClaim(meta().name(childName() + "-" + version)).and(roll(copy()));
             case ACCOUNT -> runOnce("register", account()).and(roll(server()));
+            case LOADED -> roll(store()).and(roll(fill(claimOfStatefulSet(childName()))));
+            case INITIALIZED -> roll(store()).and(initialize());
         };
     }
 
@@ -139,7 +140,7 @@ final class Steps {
     private Plan<Status> closeAccount() {
         Rollout server = server();
         Plan<Status> backup = roll(Rollout.of(seen, job("last-backup:1")));
-        Plan<Status> plan = program.is(Trait.V0_3)
+        Plan<Status> plan = program.hasDefaults()
                 ? EMPTY.applyAndWait(server).and(backup)
                 : EMPTY.apply(server).when(server.complete(), backup);
         return plan.run(new Call(name, "drop " + account()));
@@ -150,11 +151,31 @@ final class Steps {
     }
 
     private Plan<Status> runOnce(String verb, String token) {
-        complete = seen.remembered(name).equals(Optional.of(token));
-        if (program.is(Trait.V0_3)) {
+        complete &= seen.remembered(name).equals(Optional.of(token));
+        if (program.hasDefaults()) {
             return report(EMPTY.runOnce(name, token, new Call(name, verb)));
         }
         return report(complete ? EMPTY : EMPTY.run(new Call(name, verb)).remember(name, token));
+    }
+
+    private Plan<Status> initialize() {
+        if (!program.marksClaimOf(feature)) {
+            return runOnce("initialize", "ever");
+        }
+        var mark = ClaimMark.of(seen, name, claimOfStatefulSet(childName()));
+        complete &= mark.text().equals(Optional.of("ever"));
+        return report(EMPTY.runOnceOn(mark, "ever", new Call(name, "initialize")));
+    }
+
+    private Rollout fill(String claim) {
+        var job = Rollout.of(seen, job("fill:" + release));
+        return program.marksClaimOf(feature)
+                ? job.onceOn(ClaimMark.of(seen, name, claim), "ever")
+                : job.oncePer("ever");
+    }
+
+    static String claimOfStatefulSet(String set) {
+        return "data-" + set + "-0";
     }
 
     private Plan<Status> roll(Rollout rollout) {
@@ -164,7 +185,7 @@ final class Steps {
 
     private Plan<Status> patchVersion(V1ConfigMap map) {
         // after a step that waits, even a patch without an effect would stop the plan
-        return program.is(Trait.V0_3) && version.equals(map.getData().get("version"))
+        return program.hasDefaults() && version.equals(map.getData().get("version"))
                 ? EMPTY
                 : EMPTY.patch(map, Map.of("data", Map.of("version", version)));
     }
@@ -181,7 +202,15 @@ final class Steps {
     private Rollout copy() {
         V1Job job = job(image("copy"));
         job.getSpec().backoffLimit(0);
-        return Rollout.of(seen, job);
+        var rollout = Rollout.of(seen, job);
+        return program.marksClaimOf(feature)
+                ? rollout.onceOn(ClaimMark.of(seen, name, childName() + "-" + version), image("copy"))
+                : rollout;
+    }
+
+    /** Its spec never changes, so its pod can stay unready through edits and releases. */
+    private Rollout store() {
+        return Rollout.of(seen, statefulSet(pods("store:1", "Always"), "1Gi"));
     }
 
     private String image(String repository) {
@@ -250,7 +279,11 @@ final class Steps {
                 .getContainers()
                 .get(0)
                 .addEnvFromItem(new V1EnvFromSource().secretRef(new V1SecretEnvSource().name(childName())));
-        var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), version + "Gi", null);
+        return statefulSet(pods, version + "Gi");
+    }
+
+    private V1StatefulSet statefulSet(V1PodTemplateSpec pods, String size) {
+        var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), size, null);
         var set = Resources.statefulSet(meta(), labels(), 1, pods);
         set.getSpec().serviceName(name).addVolumeClaimTemplatesItem(claim);
         return set;
@@ -258,7 +291,7 @@ final class Steps {
 
     private V1ClusterRoleBinding binding() {
         // without the site, twins want the same binding, and one of them needs a person
-        String prefix = program.is(Trait.V0_3) ? site : now.id;
+        String prefix = program.hasDefaults() ? site : now.id;
         return new V1ClusterRoleBinding()
                 .metadata(new V1ObjectMeta().name(prefix + "." + childName()).labels(labels()))
                 .roleRef(new V1RoleRef()

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> Start the operator and create a resource → the history → end all faults and revert all edits → delete the
  * resources. The {@link Model} judges the cluster after each move, and while the operator works.
  *
- * <p><b>Limits.</b> Programs with {@link Trait#V0_3} need the simulation, where nothing changes during a look.
+ * <p><b>Limits.</b> Programs with {@link Trait#V0_3} or {@link Trait#V0_4} need the simulation, where nothing changes during a look.
  */
 final class Trial {
     /** Longer than the operator's longest delay, that of a list which was refused. */
@@ -111,7 +111,8 @@ final class Trial {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             SimulatedWorkloads.addTo(
                     cluster,
-                    pod -> Situation.TYPO.equals(pod.getContainers().get(0).getImage()));
+                    pod -> Readiness.fails(pod)
+                            || Situation.TYPO.equals(pod.getContainers().get(0).getImage()));
             return new Trial(
                             sim,
                             sim.scheduler(),
@@ -298,7 +299,7 @@ final class Trial {
         }
     }
 
-    private void pause() {
+    void pause() {
         if (sim != null) {
             sim.changed();
             sim.pass(SIMULATED_LOOK);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Makes the moves of a history, and tells the models what they cannot see in the cluster. */
 final class User {
@@ -66,6 +67,7 @@ final class User {
                 now.refusing = false;
                 now.refusingMetadata = false;
                 now.forbidding = false;
+                healPods(Feature.values());
             }
             case REPLACE -> replace();
             case RESTORE -> trial.whileStopped(() -> restore(false));
@@ -76,7 +78,10 @@ final class User {
                 trial.objects().stream()
                         .filter(item -> item.is("jobs")
                                 && !item.at("status.completionTime").isEmpty())
-                        .forEach(cluster::delete);
+                        .forEach(this::deleteJob);
+            case LOSE_VOLUMES -> loseVolumes();
+            case REINSTALL -> reinstall();
+            case FAIL_PODS -> failPods();
             case LOSE_SECRETS -> loseSecrets();
             case DELETE_UNUSED_SECRETS -> deleteUnusedSecrets();
             case DELETE -> delete(first, "Background");
@@ -90,7 +95,10 @@ final class User {
             case CREATE_TWIN -> create(namespaced ? twin : first);
             case STOP -> trial.stop();
             case START -> trial.start();
-            case NEXT_RELEASE -> trial.whileStopped(() -> now.release++);
+            case NEXT_RELEASE -> {
+                healPods(Feature.DATABASE);
+                trial.whileStopped(() -> now.release++);
+            }
             case REORDER_CONTROLLERS -> trial.whileStopped(() -> now.reordered = !now.reordered);
             case ADD_CONTROLLER -> trial.whileStopped(() -> now.secondController = true);
         }
@@ -113,6 +121,11 @@ final class User {
     }
 
     private void edit(Spec spec) {
+        if (spec.version() != now.spec.version()) {
+            healPods(Feature.SERVER, Feature.ACCOUNT, Feature.DATABASE);
+        } else if (spec.typo() != now.spec.typo()) {
+            healPods(Feature.SERVER, Feature.ACCOUNT);
+        }
         now.spec = spec;
         trial.objects().stream()
                 .filter(item -> item.is("apps"))
@@ -130,6 +143,64 @@ final class User {
                     .map(item -> cluster.replace(item, manifest(first)))
                     .orElse(true);
         });
+    }
+
+    private void deleteJob(Item job) {
+        cluster.delete(job);
+        models().stream()
+                .filter(model -> model.site.name.equals(job.site()))
+                .forEach(model -> model.volumes.onJobLost(job.part()));
+    }
+
+    private void loseVolumes() {
+        List<Item> claims = first.site.objects().stream()
+                .filter(item ->
+                        item.is("persistentvolumeclaims") && featureOf(item).writesVolume())
+                .toList();
+        for (Item claim : claims) {
+            cluster.patch(claim.path(), "{'metadata':{'finalizers':null}}");
+            cluster.delete(claim);
+            first.onVolumeLost(claim);
+        }
+        // no status can be right before the operator has heard of the loss
+        trial.pause();
+        // a StatefulSet creates a claim only together with a pod
+        claims.stream().flatMap(claim -> findServerPods(claim.part())).forEach(cluster::delete);
+    }
+
+    private void reinstall() {
+        delete(first, "Background");
+        trial.settle();
+        trial.whileStopped(() -> create(first));
+    }
+
+    private void failPods() {
+        if (now.hasFaults() || !first.site.isAlive()) {
+            return;
+        }
+        now.parts().forEach((name, part) -> {
+            if (now.wants(part) && first.site.reports(name) && !first.site.hasFailedPod(name)) {
+                findServerPods(name).forEach(pod -> Readiness.toggle(cluster, pod));
+            }
+        });
+    }
+
+    private void healPods(Feature... features) {
+        trial.objects().stream()
+                .filter(item -> item.is("pods")
+                        && Readiness.fails(item)
+                        && List.of(features).contains(featureOf(item)))
+                .forEach(pod -> Readiness.toggle(cluster, pod));
+    }
+
+    private Stream<Item> findServerPods(String part) {
+        return first.site
+                .find(part, "pods")
+                .filter(pod -> pod.at("spec.restartPolicy").equals("Always"));
+    }
+
+    private Feature featureOf(Item child) {
+        return now.parts().get(child.part()).feature();
     }
 
     private void loseSecrets() {
@@ -224,10 +295,11 @@ final class User {
         Item export = first.site.resource().orElseThrow();
         boolean withData = move == Move.EXPORT_WITH_DATA;
         boolean mustAsk = first.hasRecords() && !withData;
-        boolean mayAsk = now.runs.stream().anyMatch(run -> run.site().equals(first.site.name))
-                || (move == Move.EXPORT_AS_TWIN
-                        && now.program.parts().stream()
-                                .anyMatch(part -> part.feature().hasSecret()));
+        boolean mayAsk =
+                now.runs.stream().anyMatch(run -> run.site().equals(first.site.name) && !now.marksClaimOf(run.part()))
+                        || (move == Move.EXPORT_AS_TWIN
+                                && now.program.parts().stream()
+                                        .anyMatch(part -> part.feature().hasSecret()));
         switch (move) {
             case EXPORT_AS_TWIN -> applyWithoutData(export, twin);
             case EXPORT_WITH_DATA ->
@@ -252,7 +324,7 @@ final class User {
                 applyWithoutData(export, first);
             }
         }
-        if (now.program.is(Trait.V0_3)) {
+        if (now.program.hasDefaults()) {
             Model target = move == Move.EXPORT_AS_TWIN ? twin : first;
             target.mayAsk = mayAsk;
             if (!answer(target.site, mustAsk, withData) && !withData) {

@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The model's rules for claims that a Job fills. A claim has data if its Job has succeeded since the claim exists. */
+/**
+ * The model's rules for claims that a Job or an action fills. {@link Contents} knows which of its claims have data. Any other claim has
+ * data if its Job has succeeded since the claim exists.
+ */
 final class Volumes {
     private final Situation now;
     private final Site site;
@@ -25,6 +28,9 @@ final class Volumes {
 
     void check() {
         now.parts().forEach((name, part) -> {
+            if (now.program.tracksContentsOf(part.feature())) {
+                checkContents(name, part);
+            }
             if (!part.feature().fillsClaim()) {
                 return;
             }
@@ -43,12 +49,35 @@ final class Volumes {
         });
     }
 
+    private void checkContents(String name, Part part) {
+        site.require(findClaims(name).noneMatch(now.contents::isOverwritten), "an import over existing data", name);
+        if (!site.isAlive()) {
+            onJobLost(name);
+        } else if (now.wants(part) && site.reports(name)) {
+            site.require(isFilled(name, part), "ready on an empty volume", name);
+            findClaims(name).filter(claim -> !site.isObsolete(claim, part)).forEach(now.contents::onReport);
+        }
+    }
+
+    /** The user has deleted the Job of a part, or the Job's owner. */
+    void onJobLost(String name) {
+        if (now.parts().get(name).feature() != Feature.INITIALIZED) {
+            findClaims(name).forEach(now.contents::onJobLost);
+        }
+    }
+
+    void onVolumeLost(String name) {
+        partsWithData.remove(name);
+    }
+
     /** Tells whether the claim of the present spec has data. */
     boolean isFilled(String name, Part part) {
         return findClaims(name).anyMatch(claim -> !site.isObsolete(claim, part) && hasData(claim, part));
     }
 
     void onRestore(Map<String, String> uids) {
+        now.parts().keySet().forEach(this::onJobLost);
+        now.contents.onRestore(uids);
         Map.copyOf(runsBefore).forEach((uid, runs) -> runsBefore.put(uids.getOrDefault(uid, uid), runs));
     }
 
@@ -57,6 +86,9 @@ final class Volumes {
     }
 
     private boolean hasData(Item claim, Part part) {
+        if (now.program.tracksContentsOf(part.feature())) {
+            return now.contents.hasData(claim);
+        }
         String version = claim.path().substring(claim.path().lastIndexOf('-') + 1);
         return site.inputs(claim.part()).stream()
                 .skip(runsBefore.get(claim.uid()))

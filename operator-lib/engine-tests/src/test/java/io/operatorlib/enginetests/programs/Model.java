@@ -213,9 +213,10 @@ final class Model {
         };
     }
 
-    /** No claim has a storage class, so none can grow. A condition must name one that is too small. */
+    /** No claim has a storage class, so none can grow. A condition must name one that is too small, while its pods are available. */
     private boolean fitsOrIsReported(Item claim) {
         return Integer.parseInt(claim.at("spec.resources.requests.storage").replace("Gi", "")) >= now.spec.version()
+                || site.hasFailedPod(claim.part())
                 || site.resource().orElseThrow().conditions("").stream()
                         .anyMatch(it -> it.at("status").equals("False")
                                 && it.at("message").contains(claim.at("metadata.name")));

@@ -290,7 +290,15 @@ class LaterDefaultsTest {
             return plan.applyAndWait(migration).apply(web).applyAndWait(web);
         }));
 
-        apps.declare("a", "");
+        apps.cluster.create(APP, "a", new Spec(""));
+        apps.sim.eventually(
+                Duration.ofMinutes(1),
+                "the plan is refused, or goes on after the migration",
+                () -> apps.reconciled("a").matches("True.*|.*two different.*")
+                        || apps.cluster
+                                .get(V1Deployment.class, "a-server")
+                                .filter(web -> web.getMetadata().getGeneration() > 4)
+                                .isPresent());
 
         assertThat(apps.reconciled("a").contains("two different rollouts of Deployment default/a-server"))
                 .isEqualTo(refused);

@@ -387,7 +387,7 @@ public final class Observed<S, T> {
         if (!restMissing && !owned.containsKey(type) && !watched.containsKey(type)) {
             throw new IllegalArgumentException(
                     "the controller of " + kind + " does not see claims: add"
-                            + " .referencesLocal(V1PersistentVolumeClaim.class, ...), or .owns(...) if the plan applies the claim");
+                            + " .referencesLocal(V1PersistentVolumeClaim.class, ...), or .owns(...) if the resource owns the claim");
         }
         return Stream.of(owned, watched)
                 .flatMap(all -> all.getOrDefault(type, List.of()).stream())

@@ -32,6 +32,8 @@ import io.operatorlib.crd.Default;
 import java.lang.module.ModuleDescriptor;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Runs a wiki: a database, a migration of its schema, and a web server. */
 final class WikiOperator {
@@ -44,6 +46,8 @@ final class WikiOperator {
 
     static final Kind<WikiSpec, WikiStatus> WIKI =
             Kind.of("example.com", "v1", "Wiki", WikiSpec.class, WikiStatus.class);
+
+    private static final Pattern RELEASE = Pattern.compile("(.+):v?(\\d{1,4}(\\.\\d{1,4}){0,3})");
 
     private WikiOperator() {}
 
@@ -99,19 +103,15 @@ final class WikiOperator {
     }
     // endregion
 
-    /** Compares images such as {@code wiki:2} and {@code wiki:10.1} by their tags. A tag that is no version has no order. */
-    private static boolean isNewer(String image, String other) {
-        try {
-            return versionOf(image).compareTo(versionOf(other)) > 0;
-        } catch (IllegalArgumentException noVersion) {
-            return false;
-        }
-    }
-
-    private static ModuleDescriptor.Version versionOf(String image) {
-        String withoutDigest = image.replaceFirst("@.*", "");
-        return ModuleDescriptor.Version.parse(
-                withoutDigest.replaceFirst(".*/", "").replaceFirst(".*:v?", ""));
+    /** Compares images such as {@code wiki:2} and {@code wiki:10.1}. Other tags, and images of two repositories, have no order. */
+    static boolean isNewer(String image, String other) {
+        Matcher one = RELEASE.matcher(image);
+        Matcher two = RELEASE.matcher(other);
+        return one.matches()
+                && two.matches()
+                && one.group(1).equals(two.group(1))
+                && ModuleDescriptor.Version.parse(one.group(2)).compareTo(ModuleDescriptor.Version.parse(two.group(2)))
+                        > 0;
     }
 
     // region wiki-remember

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.Samples;
 import testsupport.Slow;
 
@@ -54,6 +56,12 @@ class WikiOperatorTest {
             assertThat(read(cluster, claim, "metadata", "annotations", "done.operatorlib.io/schema"))
                     .contains("wiki:9");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wiki:1.10, wiki:1.9, true", "wiki:9f3a1c, wiki:2b7e44, false", "redis:7, wiki:2, false"})
+    void onlyReleasesOfOneRepositoryHaveAnOrder(String image, String other, boolean newer) {
+        assertThat(WikiOperator.isNewer(image, other)).isEqualTo(newer);
     }
 
     @Test

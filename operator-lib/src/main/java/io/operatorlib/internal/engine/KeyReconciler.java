@@ -46,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -310,9 +311,11 @@ final class KeyReconciler<S, T> {
         }
         Instant now = scheduler.now();
         // a plan that waits is reported like one that has failed, but the awaited change takes the place of a retry
+        Optional<Failure> poll = answers.findFailed(from.seen());
         Optional<Failure> unfinished = executed.end() instanceof End.Failed failed
-                ? Optional.of(failed.failure())
-                : ended.waiting().or(() -> answers.findFailed(from.seen()));
+                ? Optional.of(Failure.first(Stream.concat(Stream.of(failed.failure()), poll.stream())
+                        .toList()))
+                : ended.waiting().or(() -> poll);
         Outcome outcome = unfinished.isPresent()
                 ? state.outcomes.failed(from.key(), unfinished.get(), now)
                 : state.outcomes.done(from.key());

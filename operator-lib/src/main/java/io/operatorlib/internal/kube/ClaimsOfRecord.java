@@ -6,8 +6,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The format of the remembered value that says for which claims a record counts: {@code HASH=UID,UID}, with the hash of the record's
- * value. While the record changes, an entry for its former value follows after a semicolon.
+ * The format of the remembered value that says for which claims a record counts: {@code HASH=KEY,UID,UID}, with the hash of the record's
+ * value and the key of the mark. While the record changes, an entry for its former value follows after a semicolon.
  */
 public final class ClaimsOfRecord {
     private ClaimsOfRecord() {}

@@ -16,7 +16,7 @@ import java.util.Optional;
  * <p><b>Limits.</b> A Job that disappears before the claims have their mark counts as interrupted, and runs again.
  */
 public final class JobOnClaims {
-    /** The UIDs of the claims for which a Job runs. */
+    /** The key of the mark, and the UIDs of the claims for which a Job runs. */
     public static final String CLAIMS = "operatorlib.io/for-claims";
 
     private final JobRun run;
@@ -64,6 +64,9 @@ public final class JobOnClaims {
     }
 
     private Decision follow(Plan<Void> plan, KubernetesObject job, boolean hasTheseClaims) {
+        if (done && claims.areGone()) {
+            return new Decision(WorkloadProgress.SUCCEEDED, plan.delete(job, DeletionPropagation.FOREGROUND));
+        }
         boolean succeeded = JobRun.read(job).complete();
         // a success that was recorded, and that the mark no longer shows, has been overruled
         boolean isWanted = done ? succeeded : hasTheseClaims && !claims.wasDoneHere(work) && !run.isCorrected(job);

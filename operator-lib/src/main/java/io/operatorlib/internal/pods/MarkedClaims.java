@@ -40,7 +40,7 @@ public final class MarkedClaims {
     /** By name, without those that are being deleted. */
     private final Map<String, V1PersistentVolumeClaim> present = new TreeMap<>();
 
-    private final Set<String> deleting = new TreeSet<>();
+    private final Map<String, V1PersistentVolumeClaim> deleting = new TreeMap<>();
 
     /**
      * The work for one text.
@@ -67,7 +67,7 @@ public final class MarkedClaims {
                 if (meta.getDeletionTimestamp() == null) {
                     present.put(name, claim);
                 } else {
-                    deleting.add(name);
+                    deleting.put(name, claim);
                 }
             }
         }
@@ -89,7 +89,9 @@ public final class MarkedClaims {
 
     /** The first claim with the annotation decides, because a StatefulSet that was scaled down leaves its last claims behind. */
     private Optional<String> findMark() {
-        return present.values().stream().flatMap(claim -> read(claim).stream()).findFirst();
+        // a deleted claim serves for as long as its pods run, but its mark must not spread to a successor
+        return (present.isEmpty() ? deleting : present)
+                .values().stream().flatMap(claim -> read(claim).stream()).findFirst();
     }
 
     /** Tells whether the claims have the result of the work: by their mark, or by a record that is yet to become their mark. */
@@ -133,7 +135,7 @@ public final class MarkedClaims {
                 .filter(name -> !present.containsKey(name))
                 .findFirst()
                 .map(name -> WorkloadProgress.underWay("the PersistentVolumeClaim " + name
-                        + (deleting.contains(name)
+                        + (deleting.containsKey(name)
                                 ? " is being deleted"
                                 : " does not exist, or the controller neither owns nor references it")));
     }
@@ -234,18 +236,23 @@ public final class MarkedClaims {
         return new ActionOnClaims(action, key, toFacts(known), plan.steps(), obstacle);
     }
 
-    /** The UIDs of the claims, with commas between them. */
+    /** The key and the UIDs of the claims, with commas between them. */
     String uids() {
         return present.values().stream()
                 .limit(MOST_UIDS)
                 .map(claim -> metaOf(claim).getUid())
-                .collect(Collectors.joining(","));
+                .collect(Collectors.joining(",", key + ",", ""));
     }
 
     boolean includeAny(String uids) {
         List<String> all = List.of(uids.split(",", -1));
-        return present.values().stream()
-                .anyMatch(claim -> all.contains(metaOf(claim).getUid()));
+        return all.get(0).equals(key)
+                && present.values().stream()
+                        .anyMatch(claim -> all.contains(metaOf(claim).getUid()));
+    }
+
+    boolean areGone() {
+        return present.isEmpty();
     }
 
     PendingMark toPending(String text) {

@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
@@ -183,7 +184,7 @@ record EndState(
                 .collect(Collectors.toSet());
     }
 
-    /** This state without what a fresh start cannot have: remembered values, and volumes, which their claims stand for. */
+    /** This state without what a fresh start cannot have: remembered values, marks, and volumes, which their claims stand for. */
     EndState withoutHistory() {
         var objects = new HashMap<ObjectId, Map<String, Value>>();
         state.objects().forEach((id, fields) -> {
@@ -199,6 +200,7 @@ record EndState(
     private static boolean isRemembered(String path) {
         String annotations = "metadata.annotations.";
         return path.startsWith("status.conditions[" + RememberedValues.CONDITION + "]")
+                || path.startsWith(annotations + Remembered.MARK_PREFIX)
                 || (path.startsWith(annotations)
                         && RememberedValues.isAnnotation(path.substring(annotations.length())));
     }

@@ -293,6 +293,32 @@ class ClaimMarkTest {
     }
 
     @Test
+    void aDeletedClaimCountsWhileItStillServes() {
+        start(Form.JOB, /* onClaim= */ true);
+        apps.declare("a", "dump");
+
+        apps.cluster.delete(CLAIMS + "/data-a-db-0");
+        apps.settle();
+
+        assertImports(1);
+    }
+
+    @Test
+    void anotherKeyIsOtherWorkAlthoughTheJobAndTheTextStay() {
+        apps.start(
+                Defaults.V0_4,
+                controller()
+                        .reconcile(seen -> plan().apply(claim(seen, "data"))
+                                .applyAndWait(job(seen, "migrate")
+                                        .onceOn(ClaimMark.of(seen, seen.spec().text(), "a-data"), "v1"))));
+
+        List.of("shop", "blog", "shop").forEach(database -> apps.declare("a", database));
+
+        assertThat(apps.countJobs()).isEqualTo(2);
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
     void aCleanupCanDeleteTheClaimAfterItsWork() {
         apps.start(
                 Defaults.V0_4,

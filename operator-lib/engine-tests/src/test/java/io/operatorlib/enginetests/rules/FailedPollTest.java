@@ -14,6 +14,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
@@ -117,6 +118,19 @@ class FailedPollTest {
         before = apps.get("a");
         apps.start(Defaults.V0_4, slow);
         assertThat(apps.get("a")).isEqualTo(before);
+    }
+
+    @Test
+    void aHarmlessFailureOfAStepDoesNotHideThePoll() {
+        down = true;
+        apps.start(
+                Defaults.V0_4,
+                ControllerOptions.of(APP).readyDespite(Outcome.Failed::writes),
+                polling().reconcile(seen -> follow(seen).independently(part -> part.apply(Apps.map(seen, "INVALID")))));
+
+        apps.declare("a", "");
+
+        assertThat(apps.condition("a", "Ready")).startsWith("Unknown").contains("Poll Remote");
     }
 
     @Test

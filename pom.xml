@@ -48,6 +48,7 @@
     <azure-blob.version>12.35.0</azure-blob.version>
     <!-- 0.15 needs a newer protobuf than client-java brings -->
     <cel.version>0.14.0</cel.version>
+    <checker-qual.version>3.55.1</checker-qual.version>
     <errorprone.version>2.42.0</errorprone.version>
     <!-- that of JOSDK -->
     <fabric8.version>7.5.2</fabric8.version>
@@ -67,6 +68,7 @@
     <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <picocli.version>4.7.7</picocli.version>
     <quarkus.version>3.33.2</quarkus.version>
     <re2j.version>1.8</re2j.version>

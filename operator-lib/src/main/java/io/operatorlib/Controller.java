@@ -1,8 +1,11 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.DeclaredFunctions;
+import io.operatorlib.internal.engine.credentials.SecretNeeds;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -439,11 +442,32 @@ public record Controller<S, T>(
      * @param needed a pure function. If it turns false before the deletion, the finalizer is removed without a cleanup
      */
     public Controller<S, T> cleanup(String finalizer, Predicate<Resource<S, T>> needed, Reconciler<S, T> function) {
-        var cleanup =
-                new DeclaredCleanup<>(finalizer, Objects.requireNonNull(needed), Objects.requireNonNull(function));
+        Objects.requireNonNull(needed);
+        var cleanup = new DeclaredCleanup<S, T>(
+                finalizer, seen -> needed.test(seen.resource()), Objects.requireNonNull(function), /* last= */ false);
         return draft().withFinalizers(plus(finalizers, finalizer))
                 .withReconciler(DeclaredFunctions.of(this).withCleanup(cleanup))
                 .build();
+    }
+
+    /**
+     * Keeps the Secrets that a {@linkplain #cleanup cleanup} reads, so that it also works while its namespace is being deleted. Each
+     * Secret gets a finalizer, which goes with the last resource that names the Secret. The operator then watches and patches Secrets.
+     *
+     * <pre>{@code
+     * controller.cleanupNeeds("example.com/dns-record", site -> Set.of(site.spec().tokenSecret()))
+     * }</pre>
+     *
+     * @param secrets a pure function that names Secrets in the resource's namespace, which the resource does not own
+     */
+    public Controller<S, T> cleanupNeeds(String finalizer, Function<Resource<S, T>, Set<String>> secrets) {
+        return SecretNeeds.add(
+                this, new SecretNeeds.Need<>(finalizer, Objects.requireNonNull(secrets), resource -> true));
+    }
+
+    /** Lets plans {@linkplain Plan#apply(ExternalKind, String, Object) apply} the objects of an external system, and adds their cleanup. */
+    public Controller<S, T> manages(ExternalSystem<S, T> system) {
+        return system.addTo(this);
     }
 
     /**

@@ -1,8 +1,11 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.engine.markers.ApplyGroup;
 import io.operatorlib.internal.engine.markers.DryRunCreation;
+import io.operatorlib.internal.engine.markers.ExternalApply;
+import io.operatorlib.internal.engine.markers.ExternalPrune;
 import io.operatorlib.internal.engine.markers.FinalizerRelease;
 import io.operatorlib.internal.engine.markers.RunOnce;
 import io.operatorlib.internal.engine.markers.WaitUntil;
@@ -155,6 +158,24 @@ public record Plan<T>(
     }
 
     /**
+     * Creates or updates an object in an external system that the controller {@linkplain Controller#manages manages}. The plan stops
+     * after this step until a listing shows the object as wanted. Only directly following applies of the same kind do not wait for that.
+     */
+    public <D> Plan<T> apply(ExternalKind<D> kind, String name, D wanted) {
+        return run(new ExternalApply(kind, name, wanted, Optional.empty()));
+    }
+
+    /**
+     * As {@link #apply(ExternalKind, String, Object)}, for an object with a password that cannot be read back. The password is set after
+     * each creation of the object, and whenever it has changed. The step waits until the Secret has the key.
+     *
+     * @param secret the name of a Secret that the resource owns, {@linkplain #generate generates} or references
+     */
+    public <D> Plan<T> applyWithPassword(ExternalKind<D> kind, String name, D wanted, String secret, String key) {
+        return run(new ExternalApply(kind, name, wanted, Optional.of(new ExternalApply.Password(secret, key))));
+    }
+
+    /**
      * Applies a rollout, and stops the plan here until the rollout is complete. Needs {@link Defaults#V0_3} or later.
      *
      * <pre>{@code
@@ -234,6 +255,14 @@ public record Plan<T>(
     /** As {@link #prune(Class)}, for any kind. */
     public Plan<T> prune(ObjectKind<?> kind) {
         return then(new Step.Prune(Objects.requireNonNull(kind)));
+    }
+
+    /**
+     * Deletes the resource's external objects of a kind that no step of this plan applies, and waits until they are gone. They may hold
+     * data, so {@link #prune()} leaves them alone. Nothing is deleted until the external objects of all earlier steps are as wanted.
+     */
+    public Plan<T> prune(ExternalKind<?> kind) {
+        return run(new ExternalPrune(Objects.requireNonNull(kind)));
     }
 
     /**

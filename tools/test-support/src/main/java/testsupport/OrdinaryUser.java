@@ -65,6 +65,13 @@ public final class OrdinaryUser {
                 "OPERATORLIB_BUILT", "yes");
     }
 
+    /** The folder of PostgreSQL's programs. Every user can read an installed one; another is shared together with its libraries. */
+    public Path sharePostgres() throws IOException {
+        Path programs = Programs.postgres();
+        Path root = Path.of(programs.toString().replaceFirst("(/usr/lib/postgresql/\\d+)?/bin$", ""));
+        return programs.startsWith("/usr") ? programs : share(root, "postgres").resolve(root.relativize(programs));
+    }
+
     /** Gives the user all that is in the folder now, and returns the words that precede each of the user's commands. */
     public List<String> handOver() throws IOException {
         var prefix = new ArrayList<>(List.of("env", "--default-signal=INT"));

@@ -9,58 +9,71 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
-import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Pods;
-import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.operatorlib.crd.MinLength;
+import io.operatorlib.crd.Minimum;
+import io.operatorlib.external.ExternalClient;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.external.ExternalSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Keeps a database with a password on a shared server outside Kubernetes, and backs the database up before it is dropped. */
+/** Keeps a database and its user on a PostgreSQL server outside Kubernetes, and can back the database up before it is dropped. */
 final class DatabaseOperator {
-    record DatabaseSpec(String backupUrl, @Default("true") boolean dropOnDelete) {}
+    /** @param server the name of a Secret with the keys {@code url}, {@code user} and {@code password} of an administrator */
+    record DatabaseSpec(
+            @MinLength(1) String server,
+            @MinLength(1) @Nullable String user,
+            @Default("10") @Minimum(0) int connections,
+            @Nullable String backupUrl,
+            @Default("true") boolean dropOnDelete) {}
 
-    record DatabaseStatus(String name) {}
+    record DatabaseStatus(String name, @Nullable Long oid) {}
 
-    /** The database server. Each call is safe to repeat, and dropping a missing database succeeds. */
-    interface Server {
-        /** Creates the database unless it exists, and sets its password. */
-        void provision(String database, String password, Duration timeout) throws IOException;
+    // region external-kinds
+    /** A user is a member of a group. A group has an empty text there, and cannot log in. */
+    record Role(String memberOf, int connections) {}
 
-        void drop(String database, Duration timeout) throws IOException;
-    }
+    /** The server chooses the OID. */
+    record Catalog(String owner, boolean open, long oid) {}
 
-    record Provision() implements ExternalAction {}
-
-    record Drop() implements ExternalAction {}
+    static final ExternalKind<Role> ROLE = ExternalKind.of("role", Role.class);
+    static final ExternalKind<Catalog> CATALOG =
+            ExternalKind.of("database", Catalog.class).comparing(each -> List.of(each.owner(), each.open()));
+    // endregion
 
     static final Kind<DatabaseSpec, DatabaseStatus> DATABASE =
             Kind.of("example.com", "v1", "Database", DatabaseSpec.class, DatabaseStatus.class);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
     private DatabaseOperator() {}
 
-    static Operator operator(Server server) {
+    /** @param cluster a name that no other Kubernetes cluster uses on the same servers */
+    static Operator operator(String cluster, ExternalClient<Role> roles, ExternalClient<Catalog> catalogs) {
+        // region external-system
+        var postgres = ExternalSystem.of(DATABASE, "example.com/postgres", meta -> cluster + "/" + meta.key())
+                .credentials(database -> database.spec().server())
+                .kind(ROLE, roles)
+                .kind(CATALOG, catalogs)
+                .keptIf(database -> !database.spec().dropOnDelete())
+                .deadline(Duration.ofMinutes(1))
+                .callsPerSecond(10);
+        // endregion
         var controller = Controller.of(DATABASE)
                 .owns(V1Secret.class)
                 .owns(V1Job.class)
-                .handles(
-                        Provision.class,
-                        (action, seen, call) -> server.provision(name(seen), password(seen), call.timeout(TIMEOUT)))
-                .handles(Drop.class, (action, seen, call) -> server.drop(name(seen), call.timeout(TIMEOUT)))
+                .manages(postgres)
                 // region conditional-cleanup
-                .cleanup("example.com/database", database -> database.spec().dropOnDelete(), DatabaseOperator::drop)
+                .cleanup("example.com/database", database -> database.spec().dropOnDelete(), DatabaseOperator::backUp)
                 // endregion
                 .reconcile(DatabaseOperator::reconcile);
         return Operator.named("database-operator")
@@ -69,26 +82,37 @@ final class DatabaseOperator {
                 .controller(controller);
     }
 
-    // region rotation
+    // region external-plan
     static Plan<DatabaseStatus> reconcile(Observed<DatabaseSpec, DatabaseStatus> seen) {
-        var login = GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
+        String name = name(seen);
+        Long oid = CATALOG.find(seen, name).map(Catalog::oid).orElse(null);
+        var member = new Role(name, seen.spec().connections());
+
+        return Plan.of(new DatabaseStatus(name, oid))
+                .generate(login(seen))
+                .apply(ROLE, name, new Role("", 0))
+                .applyWithPassword(ROLE, user(seen), member, loginName(seen), "password")
+                .apply(CATALOG, name, new Catalog(name, true, 0))
+                .prune(ROLE)
+                .condition(Condition.ready(true, "Provisioned", "the database and its user exist"));
+    }
+    // endregion
+
+    // region rotation
+    private static GeneratedSecret login(Observed<?, ?> seen) {
+        return GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta(loginName(seen))))
                 .password("password")
                 .retained()
                 .rotatedPer(seen.meta().annotations().getOrDefault("example.com/rotate", ""));
-        var secrets = seen.owned(V1Secret.class);
-        return Plan.of(new DatabaseStatus(name(seen)))
-                .generate(login)
-                .waitUntil(!secrets.isEmpty(), "the password exists")
-                .runOnce("provisioned", Resources.contentHash(secrets), new Provision())
-                .condition(Condition.ready(true, "Provisioned", "the server accepts the password"));
     }
     // endregion
 
     // region last-backup
-    static Plan<DatabaseStatus> drop(Observed<DatabaseSpec, DatabaseStatus> seen) {
+    static Plan<DatabaseStatus> backUp(Observed<DatabaseSpec, DatabaseStatus> seen) {
         Plan<DatabaseStatus> plan = Plan.withoutStatus();
-        if (seen.remembered("provisioned").isPresent()) {
-            plan = plan.applyAndWait(Rollout.of(seen, lastBackup(seen))).run(new Drop());
+        String url = seen.spec().backupUrl();
+        if (url != null && CATALOG.find(seen, name(seen)).filter(Catalog::open).isPresent()) {
+            plan = plan.applyAndWait(Rollout.of(seen, lastBackup(seen, url)));
         }
         for (V1Secret login : seen.owned(V1Secret.class)) {
             plan = plan.delete(login);
@@ -97,13 +121,12 @@ final class DatabaseOperator {
     }
     // endregion
 
-    private static V1Job lastBackup(Observed<DatabaseSpec, ?> seen) {
-        String login = Objects.requireNonNull(seen.childMeta("login").getName());
+    private static V1Job lastBackup(Observed<DatabaseSpec, ?> seen, String url) {
         var dump = new V1Container()
                 .name("dump")
                 .image("database-tools:1")
-                .args(List.of("dump", name(seen), seen.spec().backupUrl()))
-                .addEnvItem(Pods.envFromSecret("PASSWORD", login, "password"));
+                .args(List.of("dump", name(seen), user(seen), url))
+                .addEnvItem(Pods.envFromSecret("PASSWORD", loginName(seen), "password"));
         var pod = new V1PodSpec().restartPolicy("Never").addContainersItem(dump);
         return new V1Job()
                 .metadata(seen.childMeta("last-backup"))
@@ -114,8 +137,11 @@ final class DatabaseOperator {
         return seen.meta().namespace() + "_" + seen.meta().name();
     }
 
-    private static String password(Observed<?, ?> seen) {
-        var data = Objects.requireNonNull(seen.owned(V1Secret.class).get(0).getData());
-        return new String(data.get("password"), StandardCharsets.UTF_8);
+    private static String user(Observed<DatabaseSpec, ?> seen) {
+        return Objects.requireNonNullElse(seen.spec().user(), name(seen) + "_user");
+    }
+
+    private static String loginName(Observed<?, ?> seen) {
+        return seen.meta().name() + "-login";
     }
 }

@@ -79,6 +79,14 @@ final class WatchExamples {
     }
     // endregion
 
+    // region cleanup-needs
+    static Controller<SiteSpec, SiteStatus> keepingToken(Controller<SiteSpec, SiteStatus> controller) {
+        return controller
+                .cleanup("example.com/dns-record", WatchExamples::unregisterIfPossible)
+                .cleanupNeeds("example.com/dns-record", site -> Set.of("dns"));
+    }
+    // endregion
+
     // region cleanup-without-token
     static Plan<SiteStatus> unregisterIfPossible(Observed<SiteSpec, SiteStatus> seen) {
         boolean tokenIsGone = seen.whyUnknown(DnsToken.class)

@@ -1,8 +1,10 @@
 package com.example.database;
 
 import static com.example.database.DatabaseOperator.DATABASE;
+import static com.example.database.DatabaseOperator.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.example.database.DatabaseOperator.Catalog;
 import com.example.database.DatabaseOperator.DatabaseSpec;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -20,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,34 +32,11 @@ class DatabaseOperatorTest {
     private static final String SHOP = "/apis/example.com/v1/namespaces/default/databases/shop";
     private static final String BACKUP = "/apis/batch/v1/namespaces/default/jobs/shop-last-backup";
     private static final String LOGIN = "/api/v1/namespaces/default/secrets/shop-login";
-    private static final DatabaseSpec SPEC = new DatabaseSpec("s3://backups", true);
+    private static final DatabaseSpec SPEC = new DatabaseSpec("admin", "ann", 10, "s3://backups", true);
 
     private final Sim sim = Sim.seeded(1);
-    private final FakeServer server = new FakeServer();
-    private final SimCluster cluster = SimCluster.running(sim, ports -> DatabaseOperator.operator(server));
-
-    /** Records its calls. A backup counts only if its Job has succeeded and its Secret still exists. */
-    private final class FakeServer implements DatabaseOperator.Server {
-        final List<String> passwords = new ArrayList<>();
-        final List<String> drops = new ArrayList<>();
-        boolean full;
-
-        @Override
-        public void provision(String database, String password, Duration timeout) throws IOException {
-            if (full) {
-                throw new IOException("too many databases");
-            }
-            passwords.add(password);
-        }
-
-        @Override
-        public void drop(String database, Duration timeout) {
-            boolean succeeded = cluster.get(BACKUP)
-                    .filter(job -> SimCluster.holds(job, "Complete"))
-                    .isPresent();
-            drops.add(succeeded && cluster.get(LOGIN).isPresent() ? "after a backup" : "without a backup");
-        }
-    }
+    private final World world = World.in(sim);
+    private final SimCluster cluster = world.cluster();
 
     @AfterEach
     void endSimulation() {
@@ -67,13 +45,12 @@ class DatabaseOperatorTest {
 
     // region cleanup-test
     @Test
-    void aDatabaseIsNotDroppedBeforeItsBackup() {
-        var seen = Observed.of(DATABASE, "default", "shop", SPEC).remembered("provisioned", "a hash");
+    void theGroupIsPlannedBeforeItsMember() {
+        var seen = Observed.of(DATABASE, "default", "shop", SPEC).build();
 
-        var planned = PlannedSteps.of(DatabaseOperator.drop(seen.deleting().build()));
+        var planned = PlannedSteps.of(DatabaseOperator.reconcile(seen));
 
-        assertThat(planned.waitsFor()).containsExactly("shop-last-backup");
-        assertThat(planned.actions()).isEmpty();
+        assertThat(planned.objects(ROLE).keySet()).containsExactly("default_shop", "ann");
     }
 
     @Test
@@ -82,7 +59,7 @@ class DatabaseOperatorTest {
                 new V1Secret().metadata(new V1ObjectMeta().name("shop-login").uid("1"));
         var seen = Observed.of(DATABASE, "default", "shop", SPEC).owned(V1Secret.class, List.of(login));
 
-        var planned = PlannedSteps.of(DatabaseOperator.drop(seen.deleting().build()));
+        var planned = PlannedSteps.of(DatabaseOperator.backUp(seen.deleting().build()));
 
         assertThat(planned.objects(V1Job.class)).isEmpty();
         assertThat(planned.deleted(V1Secret.class)).containsExactly("shop-login");
@@ -100,7 +77,12 @@ class DatabaseOperatorTest {
             settle();
         }
 
-        assertThat(server.passwords).containsExactly(first, readPassword()).doesNotHaveDuplicates();
+        assertThat(world.roles().password("ann").orElseThrow())
+                .isEqualTo(readPassword())
+                .isNotEqualTo(first);
+        assertThat(sim.effects())
+                .filteredOn(effect -> effect.contains("set the password"))
+                .hasSize(2);
         assertThat(SimCluster.holds(cluster.get(SHOP).orElseThrow(), "Ready")).isTrue();
     }
 
@@ -108,29 +90,33 @@ class DatabaseOperatorTest {
     @ValueSource(strings = {"Background", "Foreground"})
     void aDeletionEndsAfterTheLastBackup(String propagation) {
         create(SPEC);
+
         delete(propagation);
 
-        assertThat(server.drops).startsWith("after a backup");
+        awaitBackupOfExistingData();
         assertAllIsGone();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Background", "Foreground"})
     void aDeletionBeforeReadinessEndsWithoutABackup(String propagation) {
-        server.full = true;
+        world.catalogs().objects().put("default_shop", new Catalog("somebody else", true, 1));
         create(SPEC);
         assertThat(SimCluster.holds(cluster.get(SHOP).orElseThrow(), "Ready")).isFalse();
         delete(propagation);
+        settle();
 
-        assertThat(server.drops).isEmpty();
+        assertThat(cluster.made()).doesNotContainKey("jobs.batch");
+        assertThat(world.catalogs().objects()).containsKey("default_shop");
         assertAllIsGone();
     }
 
     @Test
     void aFailedBackupKeepsTheDatabaseUntilTheSpecIsCorrected() throws IOException {
-        create(new DatabaseSpec("s3://typo", true));
+        create(new DatabaseSpec("admin", "ann", 10, "s3://typo", true));
         delete("Background");
-        assertThat(server.drops).isEmpty();
+        settle();
+        assertThat(world.catalogs().objects()).containsKey("default_shop");
         String message = Json.objects(cluster.get(SHOP).orElseThrow(), "status", "conditions").stream()
                 .filter(condition -> Json.text(condition, "type").equals("Reconciled"))
                 .map(condition -> Json.text(condition, "message"))
@@ -138,9 +124,8 @@ class DatabaseOperatorTest {
                 .orElseThrow();
 
         cluster.edit(DATABASE, "shop", spec -> SPEC);
-        settle();
 
-        assertThat(server.drops).startsWith("after a backup");
+        awaitBackupOfExistingData();
         assertAllIsGone();
         assertThat(Files.readString(Path.of("writing-operators/finalizers.md")).replace('\n', ' '))
                 .withFailMessage("the page lacks: %s", message)
@@ -150,17 +135,19 @@ class DatabaseOperatorTest {
     @Test
     void aDatabaseThatIsToStayLosesItsFinalizer() {
         create(SPEC);
-        cluster.edit(DATABASE, "shop", spec -> new DatabaseSpec(spec.backupUrl(), false));
+        cluster.edit(DATABASE, "shop", spec -> new DatabaseSpec("admin", "ann", 10, spec.backupUrl(), false));
         settle();
         delete("Background");
+        settle();
 
         assertThat(cluster.get(SHOP)).isEmpty();
-        assertThat(server.drops).isEmpty();
-        assertThat(server.passwords).containsExactly(readPassword());
+        assertThat(world.catalogs().objects()).containsKey("default_shop");
+        assertThat(world.roles().password("ann")).contains(readPassword());
     }
 
     private void create(DatabaseSpec spec) {
         SimulatedWorkloads.addTo(cluster, pod -> pod.toString().contains("typo"));
+        cluster.create("/api/v1/namespaces/default/secrets", "{\"metadata\": {\"name\": \"admin\"}}");
         cluster.create(DATABASE, "shop", spec);
         settle();
     }
@@ -171,7 +158,19 @@ class DatabaseOperatorTest {
         try (var reply = cluster.server().as(Caller.ADMIN).send(request)) {
             assertThat(reply.ok()).isTrue();
         }
+    }
+
+    private void awaitBackupOfExistingData() {
+        sim.eventually(
+                Duration.ofMinutes(2),
+                "the backup has succeeded",
+                () -> cluster.get(BACKUP)
+                        .filter(job -> SimCluster.holds(job, "Complete"))
+                        .isPresent());
+        assertThat(world.catalogs().objects()).containsKey("default_shop");
+        assertThat(cluster.get(LOGIN)).isPresent();
         settle();
+        assertThat(world.catalogs().objects()).isEmpty();
     }
 
     private void settle() {
@@ -185,6 +184,7 @@ class DatabaseOperatorTest {
     }
 
     private void assertAllIsGone() {
+        assertThat(world.roles().objects()).isEmpty();
         assertThat(List.of(SHOP, BACKUP, LOGIN))
                 .allSatisfy(path -> assertThat(cluster.get(path)).isEmpty());
     }

@@ -7,6 +7,7 @@ import com.example.site.Dns.DnsChange;
 import com.example.site.Dns.DnsRecord;
 import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
@@ -87,6 +88,23 @@ class FinalizerExamplesTest {
                 .containsExactly("example.com/dns-record");
         assertThat(cluster.get(SITE, "deleted")).isEmpty();
         assertThat(unregistered).containsOnly("deleted.example.com");
+    }
+
+    @Test
+    void aCleanupKeepsTheSecretThatItNeeds() {
+        release = WatchExamples.keepingToken(WatchExamples.withToken(sites));
+        var cluster = start("hello");
+        cluster.create("/api/v1/namespaces/default/secrets", """
+                {"metadata": {"name": "dns"}, "stringData": {"token": "t"}}""");
+        sim.pass(SOON);
+        cluster.delete(V1Secret.class, "dns");
+        sim.pass(SOON);
+
+        cluster.delete(SITE, "hello");
+        sim.pass(SOON);
+
+        assertThat(unregistered).containsOnly("hello.example.com");
+        assertThat(cluster.get(V1Secret.class, "dns")).isEmpty();
     }
 
     @Test

@@ -48,9 +48,9 @@ class TutorialE2E {
     private static final String CHAOS_SAMPLE =
             NEWCOMER ? "" : " -Doperatorlib.sim.every=20 -Doperatorlib.chaos.seeds=1";
 
-    /** The second page continues in the project of the first. Its last commands show that no pod has restarted. */
+    /** The later pages continue in the project of the first. The second ends by showing that no pod has restarted. */
     @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES) // the usual ten for each page
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // the usual ten for each page
     void yourFirstOperatorAndItsApiChange(@TempDir Path place) throws Exception {
         var user = new OrdinaryUser(place);
         Path clone = place.resolve("my clone");
@@ -62,7 +62,10 @@ class TutorialE2E {
         }
         // Maven splits this variable at spaces, so the home has none
         String maven = MAVEN_JVM + " -Duser.home=" + place.resolve("home");
-        var pages = List.of("getting-started/first-operator", "getting-started/first-api-change");
+        var pages = List.of(
+                "getting-started/first-operator",
+                "getting-started/first-api-change",
+                "getting-started/first-external-system");
         follow(pages, user, place, work, clone, Map.of("MAVEN_OPTS", maven));
 
         assertThat(work.resolve("website-operator/.gitattributes")).content().contains("eol=lf");
@@ -108,22 +111,13 @@ class TutorialE2E {
         var user = new OrdinaryUser(place);
         Path clone = user.shareCheckout();
         user.share(module, "my clone/postgres-operator-sketch");
-        var machine = Map.of("PG_BIN_DIR", sharePostgres(user).toString(), "OPERATORLIB_BUILT", "yes");
+        var machine = Map.of("PG_BIN_DIR", user.sharePostgres().toString(), "OPERATORLIB_BUILT", "yes");
         follow(List.of("postgres-operator/tutorial"), user, place, clone, clone, machine);
 
         assertThat(clone.resolve("target")).as("the files after Ctrl-C").isEmptyDirectory();
         assertThat(ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()))
                 .as("the processes after Ctrl-C")
                 .noneMatch(command -> command.contains(place.toString()));
-    }
-
-    /** Every user can read an installed PostgreSQL. Another one is shared together with its libraries. */
-    private static Path sharePostgres(OrdinaryUser user) throws IOException {
-        Path programs = Programs.postgres();
-        Path root = Path.of(programs.toString().replaceFirst("(/usr/lib/postgresql/\\d+)?/bin$", ""));
-        return programs.startsWith("/usr")
-                ? programs
-                : user.share(root, "postgres").resolve(root.relativize(programs));
     }
 
     private static void follow(

@@ -4,11 +4,16 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.internal.engine.markers.ExternalApply;
+import io.operatorlib.internal.engine.markers.ExternalPrune;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.plan.Node;
 import io.operatorlib.internal.engine.plan.PlanTree;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -75,6 +80,19 @@ public final class PlannedSteps {
                 .toList();
     }
 
+    /** The external objects of a kind that the plan applies, by their names and in order. */
+    public <D> Map<String, D> objects(ExternalKind<D> kind) {
+        var objects = new LinkedHashMap<String, D>();
+        for (Node.Leaf leaf : leaves) {
+            if (leaf instanceof Node.Action step
+                    && step.action() instanceof ExternalApply object
+                    && object.kind().type().equals(kind.type())) {
+                objects.put(object.name(), kind.type().cast(object.wanted()));
+            }
+        }
+        return objects;
+    }
+
     /** The names of the objects of a class that the plan deletes, in order. */
     public List<String> deleted(Class<? extends KubernetesObject> type) {
         return leaves.stream()
@@ -91,6 +109,7 @@ public final class PlannedSteps {
         return leaves.stream()
                 .filter(Node.Action.class::isInstance)
                 .map(leaf -> ((Node.Action) leaf).action())
+                .filter(action -> !(action instanceof ExternalApply || action instanceof ExternalPrune))
                 .toList();
     }
 

@@ -19,6 +19,7 @@ import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.NamedObjects;
+import io.operatorlib.internal.engine.observe.NeededSecret;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
@@ -219,6 +220,10 @@ public final class RequiredPermissions {
             add(KindRef.of(owned), "", "", Need.IF_PLANNED, WRITE);
         }
         addForRollouts(controller);
+        if (controller.watched().stream()
+                .anyMatch(watched -> watched.selection().seenAs().equals(NeededSecret.class))) {
+            add(SECRETS, "", "", Need.ALWAYS, List.of("patch"));
+        }
         selections.addAll(controller.owned());
         for (Controller.Watched<?, ?, ?, ?> watched : controller.watched()) {
             addWatched(watched.selection());

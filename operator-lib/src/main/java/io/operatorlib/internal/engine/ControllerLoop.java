@@ -104,6 +104,7 @@ final class ControllerLoop<S, T> {
             context.followClaims(state.observer.primary());
         }
         events.follow(context.caches, context.applier(controller));
+        reconciler.heldSecrets().follow();
         context.namespaces.follow(namespace -> events.selectionChanged(context.caches, namespace));
         if (controller.reconciler() instanceof ImperativeReconciler<S, T> imperative) {
             imperative.attach(new CacheAccess(context.caches, context.codec));
@@ -114,6 +115,10 @@ final class ControllerLoop<S, T> {
     void start() {
         events.begin();
         state.poller.start(context.threads, "poller-" + name).ifPresent(tasks::add);
+        reconciler
+                .heldSecrets()
+                .start(context.threads, "secrets-" + name, context.settings.namespaces())
+                .ifPresent(tasks::add);
         tasks.add(context.threads.fork("supervisor-" + name, supervisor::run));
         workers.start(controller.workers());
     }
@@ -177,6 +182,7 @@ final class ControllerLoop<S, T> {
         workers.stop();
         queue.shutDown();
         state.poller.stop();
+        reconciler.heldSecrets().stop();
     }
 
     /** Takes the permission to write from all attempts that are still running, and removes the gauges. */

@@ -8,6 +8,7 @@ import io.operatorlib.internal.engine.external.ExternalStatePoller;
 import io.operatorlib.internal.engine.external.PollMonitor;
 import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.Observer;
+import io.operatorlib.internal.engine.systems.ManagedSystems;
 import io.operatorlib.internal.engine.write.PendingWrites;
 import io.operatorlib.internal.engine.write.RepeatedWrites;
 import io.operatorlib.internal.kube.KindRef;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 final class ControllerState<S, T> {
     final Observer<S, T> observer;
     final ExternalStatePoller<S, T> poller;
+    final ManagedSystems<S, T> systems;
     final LastOutcomes outcomes = new LastOutcomes();
     final PendingWrites pendingWrites;
     final RepeatedWrites repeatedWrites;
@@ -45,10 +47,12 @@ final class ControllerState<S, T> {
                 context.scheduler,
                 context.settings.rules());
         Kind<S, T> kind = controller.kind();
+        this.systems = new ManagedSystems<>(controller, context::pacer, context.scheduler);
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,
                 observer,
+                systems,
                 outcomes,
                 causing(externalStateChanged),
                 causing(sameAfterAction),

@@ -9,6 +9,7 @@ import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -60,7 +61,9 @@ public record DeclaredFunctions<S, T>(
         return new DeclaredFunctions<>(
                 name,
                 reconciler,
-                Stream.concat(cleanups.stream(), Stream.of(cleanup)).toList());
+                Stream.concat(cleanups.stream(), Stream.of(cleanup))
+                        .sorted(Comparator.comparing(DeclaredCleanup::last))
+                        .toList());
     }
 
     private boolean hasCleanup(String finalizer) {
@@ -74,6 +77,7 @@ public record DeclaredFunctions<S, T>(
         for (Controller<?, ?> controller : controllers) {
             DeclaredFunctions<?, ?> functions = of(controller);
             functions.checkComplete(controller, rules);
+            DeclaredSystems.check(controller, rules);
             String kind = ChildRecord.identify(KindRef.of(controller.kind()), "");
             if (rules.requiresControllerNames()
                     && functions.name.isEmpty()

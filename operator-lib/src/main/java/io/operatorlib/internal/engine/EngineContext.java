@@ -15,6 +15,7 @@ import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
 import io.operatorlib.internal.engine.shard.Releases;
+import io.operatorlib.internal.engine.systems.CallPacer;
 import io.operatorlib.internal.engine.versions.InstalledCrds;
 import io.operatorlib.internal.engine.versions.RewriteGuard;
 import io.operatorlib.internal.engine.write.FieldManagers;
@@ -28,9 +29,11 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -38,6 +41,7 @@ import java.util.function.BooleanSupplier;
 /** What all controllers of an operator share. */
 final class EngineContext {
     private final IdentityHashMap<Controller<?, ?>, String> appliers = new IdentityHashMap<>();
+    private final Map<String, CallPacer> pacers = new HashMap<>();
     final Scheduler scheduler;
 
     /** For the threads without which the operator cannot work. */
@@ -158,6 +162,11 @@ final class EngineContext {
         var all = new ArrayList<>(caches.informers());
         claims.ifPresent(each -> all.addAll(each.informers()));
         return all;
+    }
+
+    /** The pacer that all controllers share for an external system. Called only while they are built. */
+    CallPacer pacer(String system) {
+        return pacers.computeIfAbsent(system, any -> new CallPacer(scheduler));
     }
 
     /** The field manager under which a controller applies objects. */

@@ -19,6 +19,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepListener;
+import io.operatorlib.internal.engine.credentials.HeldSecrets;
 import io.operatorlib.internal.engine.guard.SpecGuard;
 import io.operatorlib.internal.engine.inference.Inference;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
@@ -68,6 +69,9 @@ final class KeyReconciler<S, T> {
     /** No event tells that a skipped namespace is watched again. All resources may wait for that, so they ask seldom. */
     private static final Duration SKIPPED_RECHECK = Duration.ofMinutes(1);
 
+    /** The end of a listing starts the next reconcile, unless the resource is failing. */
+    private static final Duration LISTING_RECHECK = Duration.ofSeconds(10);
+
     private static final String OBSERVE = "Observe";
 
     private final Kind<S, T> kind;
@@ -81,6 +85,7 @@ final class KeyReconciler<S, T> {
     private final StatusWriter<S, T> status;
     private final VerifiedApplies verified;
     private final PreservedValues preserved;
+    private final HeldSecrets<S, T> heldSecrets;
     private final MissingAnswers answers;
     private final boolean skipsUnreadChanges;
 
@@ -111,6 +116,7 @@ final class KeyReconciler<S, T> {
                 context.applier(controller),
                 context.settings.rules());
         this.answers = context.settings.requiresPolls(kind) ? MissingAnswers.of(controller) : MissingAnswers.IGNORED;
+        this.heldSecrets = new HeldSecrets<>(controller, context.caches, context.codec, writer, scheduler);
         this.preserved = new PreservedValues(writer);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
         var form = new StatusForm(kind, context.settings.has(kind, EngineSettings.Flag.PLAIN_STATUS));
@@ -223,6 +229,10 @@ final class KeyReconciler<S, T> {
         return conversion.isPresent() && preserved.moveToHub(attempt, conversion.get(), from.object());
     }
 
+    HeldSecrets<S, T> heldSecrets() {
+        return heldSecrets;
+    }
+
     void forgetDroppedFields() {
         status.forgetDroppedFields();
     }
@@ -253,6 +263,16 @@ final class KeyReconciler<S, T> {
                 return ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS);
             }
         }
+        try {
+            heldSecrets.hold(attempt, from.seen());
+        } catch (StaleObservationException | LeadershipLostException e) {
+            return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
+        } catch (ApiException | KubeApi.NoReplyException e) {
+            return readFailed(attempt, e);
+        }
+        if (state.systems.awaitListing(from.seen())) {
+            return ReconcileResult.of(new End.Delayed(LISTING_RECHECK));
+        }
         Optional<Reconciler<S, T>> function;
         try {
             function = executor.chooseFunction(
@@ -275,6 +295,7 @@ final class KeyReconciler<S, T> {
         @Nullable Plan<T> plan;
         try {
             plan = function.reconcile(from.seen());
+            plan = plan == null ? null : state.systems.expand(plan, from);
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             if (from.findFailedRead().isEmpty()) {
                 scheduler.caught("the reconciler of " + from.seen().kind().kind() + " " + attempt.key(), e);

@@ -18,6 +18,8 @@ import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.plan.ActionListener;
 import io.operatorlib.internal.engine.plan.PlannedAction;
+import io.operatorlib.internal.engine.systems.ManagedKind;
+import io.operatorlib.internal.engine.systems.ManagedSystems;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.queue.Backoff;
@@ -64,6 +66,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private final Controller<S, T> controller;
     private final Scheduler scheduler;
     private final Observer<S, T> observer;
+    private final ManagedSystems<S, T> systems;
     private final LastOutcomes outcomes;
     private final Consumer<ResourceKey> changed;
     private final Consumer<ResourceKey> sameAfterAction;
@@ -78,6 +81,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             Controller<S, T> controller,
             Scheduler scheduler,
             Observer<S, T> observer,
+            ManagedSystems<S, T> systems,
             LastOutcomes outcomes,
             Consumer<ResourceKey> changed,
             Consumer<ResourceKey> sameAfterAction,
@@ -94,6 +98,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         this.controller = controller;
         this.scheduler = scheduler;
         this.observer = observer;
+        this.systems = systems;
         this.outcomes = outcomes;
         this.changed = changed;
         this.sameAfterAction = sameAfterAction;
@@ -204,6 +209,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         observations.keySet().forEach(type -> table.forget(new Slot(key, type)));
         repeatedActions.forget(key);
         monitor.forget(key);
+        systems.forget(key);
     }
 
     /**
@@ -324,7 +330,12 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private void poll(Poll poll) {
         Slot slot = poll.slot();
         Optional<StoredObject> resource = observer.selected(slot.key());
-        if (resource.isEmpty() || awaitsReads(slot, resource.get())) {
+        Duration delay = resource.flatMap(any -> systems.find(slot.type()))
+                .map(kind -> kind.untilListing(slot.key()))
+                .orElse(Duration.ZERO);
+        if (!delay.isZero()) {
+            table.postpone(poll, scheduler.nanoTime() + delay.toNanos());
+        } else if (resource.isEmpty() || awaitsReads(slot, resource.get())) {
             table.postpone(poll, scheduler.nanoTime() + RETRY_INTERVAL.toNanos());
             if (resource.isPresent() && !awaitsReads(slot, resource.get())) {
                 table.resume(slot, scheduler.nanoTime()); // they have ended in between
@@ -351,7 +362,8 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         Polled state;
         try {
             seen = observer.read(resource, outcomes.of(slot.key()), this::shown);
-            state = observer.poll(observation, seen);
+            Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
+            state = kind.isPresent() ? Polled.answer(kind.get().list(seen)) : observer.poll(observation, seen);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             state = Polled.failed("interrupted", Cause.Type.SOURCE_FAILED);
@@ -423,9 +435,11 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         }
     }
 
-    private static <S, T> Duration interval(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) {
+    private Duration interval(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) {
         try {
-            Duration interval = observation.interval().apply(seen);
+            Duration interval = systems.find(observation.type())
+                    .map(ManagedKind::interval)
+                    .orElseGet(() -> observation.interval().apply(seen));
             return interval.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : interval;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             LOG.warn(

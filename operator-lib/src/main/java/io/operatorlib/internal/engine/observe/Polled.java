@@ -20,7 +20,7 @@ public record Polled(ExternalState<?> state, @Nullable Cause cause) {
     }
 
     /** What a source has returned. */
-    static Polled answer(@Nullable Object value) {
+    public static Polled answer(@Nullable Object value) {
         return value == null
                 ? failed("the source gave no answer", Cause.Type.SOURCE_FAILED)
                 : new Polled(ExternalState.known(value), null);

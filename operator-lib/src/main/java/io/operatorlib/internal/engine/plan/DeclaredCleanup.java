@@ -1,8 +1,13 @@
 package io.operatorlib.internal.engine.plan;
 
+import io.operatorlib.Observed;
 import io.operatorlib.Reconciler;
-import io.operatorlib.Resource;
 import java.util.function.Predicate;
 
-/** A finalizer, the resources that need it, and the function that plans their cleanup. */
-public record DeclaredCleanup<S, T>(String finalizer, Predicate<Resource<S, T>> needed, Reconciler<S, T> function) {}
+/**
+ * A finalizer, the resources that need it, and the function that plans their cleanup.
+ *
+ * @param last whether it destroys data that other cleanups may need
+ */
+public record DeclaredCleanup<S, T>(
+        String finalizer, Predicate<Observed<S, T>> needed, Reconciler<S, T> function, boolean last) {}

@@ -55,7 +55,7 @@ public final class Finalizers<S, T> {
         var all = new LinkedHashSet<>(from.meta().finalizers());
         boolean changes = all.addAll(planned);
         for (DeclaredCleanup<S, T> cleanup : cleanups) {
-            if (cleanup.needed().test(from.seen().resource())) {
+            if (cleanup.needed().test(from.seen())) {
                 changes |= all.add(cleanup.finalizer());
             } else if (!planned.contains(cleanup.finalizer())) {
                 changes |= all.remove(cleanup.finalizer());

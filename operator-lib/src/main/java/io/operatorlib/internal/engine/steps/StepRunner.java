@@ -12,6 +12,8 @@ import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.markers.DryRunCreation;
+import io.operatorlib.internal.engine.markers.ExternalApply;
+import io.operatorlib.internal.engine.markers.ExternalPrune;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.VerifiedApplies;
 import io.operatorlib.internal.engine.objects.WorkloadApplier;
@@ -248,6 +250,9 @@ public final class StepRunner<S, T> {
                 }
                 return true;
             }
+        }
+        if (action instanceof ExternalApply || action instanceof ExternalPrune) {
+            throw new IllegalStateException("the controller has no external system: add .manages(...)");
         }
         throw new IllegalStateException("no handler is registered for "
                 + DeprecatedTypes.classOf(action).getSimpleName() + ": add .handles(...)");

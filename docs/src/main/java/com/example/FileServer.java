@@ -1,0 +1,50 @@
+// region file-server
+package com.example;
+
+import com.example.ShareOperator.Folder;
+import io.operatorlib.ActionRejectedException;
+import io.operatorlib.external.ExternalCall;
+import io.operatorlib.external.ExternalClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The folders below a root. The name of each begins with its owner key, and its note is in a file. */
+record FileServer(Path root) implements ExternalClient<Folder> {
+    @Override
+    public Map<String, Folder> list(ExternalCall call) throws IOException {
+        var folders = new TreeMap<String, Folder>();
+        try (var owned = Files.newDirectoryStream(root, call.owner() + "*")) {
+            for (Path folder : owned) {
+                String name =
+                        folder.getFileName().toString().substring(call.owner().length());
+                Path note = folder.resolve("NOTE");
+                folders.put(name, new Folder(Files.exists(note) ? Files.readString(note) : ""));
+            }
+        }
+        return folders;
+    }
+
+    @Override
+    public void create(ExternalCall call, String name, Folder wanted) throws IOException {
+        if (!name.matches("[a-z0-9-]+")) {
+            throw new ActionRejectedException("InvalidName", "use only lower-case letters, digits and -");
+        }
+        Files.createDirectory(root.resolve(call.owner() + name));
+        update(call, name, wanted);
+    }
+
+    @Override
+    public void update(ExternalCall call, String name, Folder wanted) throws IOException {
+        Files.writeString(root.resolve(call.owner() + name + "/NOTE"), wanted.note());
+    }
+
+    @Override
+    public void delete(ExternalCall call, String name) throws IOException {
+        Files.deleteIfExists(root.resolve(call.owner() + name + "/NOTE"));
+        Files.deleteIfExists(root.resolve(call.owner() + name));
+    }
+}
+// endregion

@@ -1,0 +1,158 @@
+package io.operatorlib.testing;
+
+import io.operatorlib.Controller;
+import io.operatorlib.external.ExternalCall;
+import io.operatorlib.external.ExternalClient;
+import io.operatorlib.external.ExternalKind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+
+/**
+ * Puts an in-memory {@link ExternalClient} behind the simulated network. Each write is then a crash point and can lose its reply, and
+ * {@code Checks} adds outages and lost objects, and looks for objects that a deletion leaves behind.
+ *
+ * <pre>{@code
+ * var queues = new InMemoryObjects<Queue>();
+ * var simulated = SimulatedKind.of(sim, QUEUE, queues);
+ * var cluster = SimCluster.running(sim, ports -> QueueOperator.operator(simulated.client(ports)));
+ * }</pre>
+ *
+ * <p>Create it outside the operator's function, because the system outlives a crash of the operator.
+ */
+public final class SimulatedKind<D> {
+    private final Sim sim;
+    private final ExternalKind<D> kind;
+    private final ExternalClient<D> system;
+    private final Duration delay;
+    /** By owner, the listings from before the writes that do not show yet; the oldest first. */
+    private final Map<String, Deque<Outdated<D>>> outdated = new HashMap<>();
+
+    private record Outdated<D>(Map<String, D> objects, Duration until) {}
+
+    private SimulatedKind(Sim sim, ExternalKind<D> kind, ExternalClient<D> system, Duration delay) {
+        this.sim = sim;
+        this.kind = kind;
+        this.system = system;
+        this.delay = delay;
+    }
+
+    /** @param system an {@link InMemoryObjects}, or an implementation of your own that neither waits nor does I/O */
+    public static <D> SimulatedKind<D> of(Sim sim, ExternalKind<D> kind, ExternalClient<D> system) {
+        return new SimulatedKind<>(sim, kind, system, Duration.ZERO);
+    }
+
+    /** The same kind, whose listings show each write only after this time. */
+    public SimulatedKind<D> listingDelay(Duration time) {
+        return new SimulatedKind<>(sim, kind, system, time);
+    }
+
+    /** The client for one run of the operator. */
+    public ExternalClient<D> client(SimPorts ports) {
+        return new Connection(ports);
+    }
+
+    private Deque<Outdated<D>> findOutdated(ExternalCall call) {
+        Deque<Outdated<D>> listings = outdated.computeIfAbsent(call.owner(), any -> new ArrayDeque<>());
+        listings.removeIf(listing -> listing.until().compareTo(sim.elapsed()) <= 0);
+        return listings;
+    }
+
+    private static <R> R unchecked(Callable<R> call) {
+        try {
+            return call.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new UncheckedIOException(e.getMessage(), new IOException(e));
+        }
+    }
+
+    private interface Write {
+        void run(ExternalCall call) throws Exception;
+    }
+
+    private final class Connection implements ExternalClient<D> {
+        private final SimPorts ports;
+
+        Connection(SimPorts ports) {
+            this.ports = ports;
+        }
+
+        @Override
+        public Map<String, D> list(ExternalCall call) {
+            return ports.call("list " + kind + " of " + call.owner(), () -> {
+                Outdated<D> oldest = findOutdated(call).peekFirst();
+                return oldest == null ? listNow(call) : oldest.objects();
+            });
+        }
+
+        private Map<String, D> listNow(ExternalCall call) {
+            return new TreeMap<>(unchecked(() -> system.list(new Repeatable(call))));
+        }
+
+        @Override
+        public void create(ExternalCall call, String name, D wanted) {
+            write("create", name, call, each -> system.create(each, name, wanted));
+        }
+
+        @Override
+        public void update(ExternalCall call, String name, D wanted) {
+            write("update", name, call, each -> system.update(each, name, wanted));
+        }
+
+        @Override
+        public void delete(ExternalCall call, String name) {
+            write("delete", name, call, each -> system.delete(each, name));
+        }
+
+        @Override
+        public void setPassword(ExternalCall call, String name) {
+            write("set the password of", name, call, each -> system.setPassword(each, name));
+        }
+
+        private void write(String verb, String name, ExternalCall call, Write write) {
+            Callable<Boolean> body = () -> {
+                if (!delay.isZero()) {
+                    findOutdated(call)
+                            .add(new Outdated<>(listNow(call), sim.elapsed().plus(delay)));
+                }
+                write.run(new Repeatable(call));
+                return true;
+            };
+            var unused = ports.effect(
+                    verb + " " + kind + " " + name,
+                    () -> unchecked(body),
+                    () -> new UncheckedIOException(new IOException("no reply")));
+        }
+    }
+
+    /** Checks repeat a call after its process has ended, so it must not wait for its turn. */
+    private record Repeatable(ExternalCall call) implements ExternalCall {
+        @Override
+        public String owner() {
+            return call.owner();
+        }
+
+        @Override
+        public String credential(String key) {
+            return call.credential(key);
+        }
+
+        @Override
+        public String password() {
+            return call.password();
+        }
+
+        @Override
+        public Duration beginRequest() {
+            return Controller.ACT_DEADLINE;
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.operatorlib.enginetests.systems;
+
+import static io.operatorlib.enginetests.systems.Broker.QUEUE;
+import static io.operatorlib.enginetests.systems.Broker.TENANT;
+import static io.operatorlib.enginetests.systems.Broker.TENANTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.systems.Broker.Queue;
+import io.operatorlib.enginetests.systems.Broker.Spec;
+import io.operatorlib.enginetests.systems.Broker.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** External objects follow the plan, and nothing else is touched. */
+class ExternalObjectsTest {
+    private final Broker broker = new Broker();
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @Test
+    void objectsAreCreatedInThePlansOrderAndDeletedInTheOpposite() {
+        broker.start();
+
+        broker.declare("a", 1, "out", "in");
+        broker.declare("a", 2, "in", "done");
+        assertThat(broker.isReady("a")).isTrue();
+        assertThat(broker.status("a")).contains("\"size\":4");
+        broker.delete("a");
+
+        assertThat(broker.writes())
+                .containsExactly(
+                        "create a",
+                        "setPassword a",
+                        "create out",
+                        "create in",
+                        "update in",
+                        "create done",
+                        "delete out",
+                        "delete in",
+                        "delete done",
+                        "delete a");
+        assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void aRestartWritesNothing() {
+        broker.start();
+        broker.declare("a", 1, "in");
+        var before = broker.cluster.get(TENANTS + "a");
+        broker.calls.clear();
+
+        broker.sim.crash();
+        broker.settle();
+
+        assertThat(broker.writes()).isEmpty();
+        assertThat(broker.cluster.get(TENANTS + "a")).isEqualTo(before);
+    }
+
+    @Test
+    void lostAndChangedObjectsAreRepairedAndTheUserAlwaysHasItsPassword() {
+        broker.start();
+        broker.declare("a", 1, "in");
+        String first = readPassword();
+
+        broker.users.objects().clear();
+        broker.queues.objects().put("in", new Queue(9));
+        broker.settle();
+        assertThat(broker.queues.objects()).containsEntry("in", new Queue(1));
+        assertThat(broker.users.password("a")).contains(first);
+
+        broker.patch("a", "{'metadata':{'annotations':{'rotate':'1'}}}");
+        assertThat(broker.users.password("a").orElseThrow())
+                .isEqualTo(readPassword())
+                .isNotEqualTo(first);
+    }
+
+    @Test
+    void anErrorThatRepeatsThePasswordIsShownWithoutIt() {
+        broker.fault = (what, call) -> {
+            if (what.startsWith("setPassword")) {
+                throw new UncheckedIOException(new IOException("too weak: " + call.password()));
+            }
+        };
+        broker.start();
+
+        broker.declare("a", 1);
+
+        assertThat(broker.status("a"))
+                .contains("the change of the password of the user a", "too weak: ***")
+                .doesNotContain(readPassword());
+        assertThat(broker.isReady("a")).isFalse();
+    }
+
+    @Test
+    void aTakenNameIsReportedAndNeitherObjectIsDeleted() {
+        broker.reconciler = seen -> Plan.<Status>withoutStatus()
+                .independently(Broker.planQueues(seen))
+                .prune(QUEUE);
+        broker.start();
+        broker.declare("a", 1, "in");
+        broker.declare("b", 2, "own");
+
+        broker.declare("b", 2, "in");
+
+        assertThat(broker.status("b")).contains("AlreadyExists", "the creation of the queue in: the name in is taken");
+        assertThat(broker.queues.objects()).containsOnlyKeys("in", "own");
+        broker.delete("b");
+        assertThat(broker.queues.objects()).isEqualTo(Map.of("in", new Queue(1)));
+    }
+
+    @Test
+    void anOldListingDoesNotDeleteTheObjectOfTheNamesNextOwner() {
+        broker.start(system -> system.interval(Duration.ofHours(1)));
+        broker.declare("a", 1, "in");
+        broker.queues.objects().clear();
+        broker.declare("b", 2, "in");
+
+        broker.delete("a");
+
+        assertThat(broker.exists("a")).isFalse();
+        assertThat(broker.queues.objects()).containsKey("in");
+    }
+
+    @Test
+    void aFailedListingDeletesNothingAndKeepsTheStatusAndTheResource() {
+        broker.start();
+        broker.declare("a", 3, "in");
+        broker.failCalls("list");
+
+        broker.declare("a", 3);
+        assertThat(broker.status("a")).contains("\"size\":3", "waiting until each user can be listed: 503");
+        assertThat(broker.isReady("a")).isFalse();
+        broker.delete("a");
+        assertThat(broker.queues.objects()).containsKey("in");
+
+        broker.recover();
+        assertThat(broker.queues.objects()).isEmpty();
+        assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void objectsStayUnlessTheirKindIsPrunedAndAKeptOneIsFoundAgain() {
+        broker.reconciler = seen -> Broker.planQueues(seen).prune();
+        broker.start(system -> system.keptIf(tenant -> tenant.meta().labels().containsKey("keep")));
+        broker.declare("a", 1, "in", "out");
+        broker.declare("a", 1, "in");
+        broker.failCalls("list");
+        broker.delete("a");
+
+        broker.patch("a", "{'metadata':{'labels':{'keep':''}}}");
+        assertThat(broker.exists("a")).isFalse();
+        broker.recover();
+        broker.declare("a", 1, "in");
+
+        assertThat(broker.writes()).containsExactly("create in", "create out");
+        assertThat(broker.isReady("a")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletionRightAfterACreationLeaksUnlessTheDelayOfListingsIsDeclared(boolean declared) {
+        broker.lag = Duration.ofSeconds(20);
+        broker.reconciler = Broker::planQueues;
+        broker.start(system -> declared ? system.listingDelay(broker.lag) : system);
+        broker.cluster.create(TENANT, "a", new Spec("admin", List.of("in"), 1));
+        broker.sim.eventually(
+                Duration.ofMinutes(1),
+                "the queue exists",
+                () -> !broker.queues.objects().isEmpty());
+
+        broker.sim.crash();
+        broker.delete("a");
+
+        assertThat(broker.exists("a")).isFalse();
+        assertThat(broker.queues.objects().isEmpty()).isEqualTo(declared);
+    }
+
+    @Test
+    void aResourceThatHasNeverReachedItsSystemCanBeDeleted() {
+        broker.start();
+        broker.cluster.create(TENANT, "a", new Spec("typo", List.of("in"), 1));
+        broker.settle();
+        assertThat(broker.status("a")).contains("the Secret typo does not exist");
+
+        broker.delete("a");
+
+        assertThat(broker.exists("a")).isFalse();
+    }
+
+    private String readPassword() {
+        return new String(
+                broker.cluster
+                        .get(V1Secret.class, "a-login")
+                        .orElseThrow()
+                        .getData()
+                        .get("password"),
+                StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,78 @@
+package io.operatorlib.enginetests.systems;
+
+import static io.operatorlib.enginetests.systems.Broker.SECRETS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.internal.json.Json;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Secret with the credentials stays exactly as long as its readers. */
+class HeldSecretsTest {
+    private final Broker broker = new Broker();
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    @Test
+    void aDeletedSecretServesTheCleanupOfItsLastReader() {
+        broker.start();
+        broker.declare("a", 1, "in");
+        broker.declare("b", 1, "out");
+
+        broker.cluster.delete(V1Secret.class, "admin");
+        broker.delete("a");
+        broker.sim.crash();
+        broker.settle();
+        broker.delete("b");
+
+        assertThat(broker.queues.objects()).isEmpty();
+        assertThat(broker.cluster.get(V1Secret.class, "admin")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReaderThatIsRemovedByForceLetsGo(boolean operatorIsDown) {
+        broker.start();
+        broker.declare("a", 1, "in");
+        broker.failCalls("delete");
+        broker.delete("a");
+        assertThat(isHeld("admin")).isTrue();
+        if (operatorIsDown) {
+            broker.sim.crash(Duration.ofMinutes(1));
+        }
+
+        broker.patch("a", "{'metadata':{'finalizers':null}}");
+
+        assertThat(isHeld("admin")).isFalse();
+    }
+
+    @Test
+    void theHoldFollowsTheSpecAndLeavesOtherFinalizers() {
+        broker.start();
+        broker.createSecret("next");
+        broker.cluster.patch(SECRETS + "/admin", "{\"metadata\":{\"finalizers\":[\"example.com/vault\"]}}");
+        broker.declare("a", 1, "in");
+
+        broker.patch("a", "{'spec':{'secret':'next'}}");
+
+        assertThat(broker.cluster
+                        .get(V1Secret.class, "admin")
+                        .orElseThrow()
+                        .getMetadata()
+                        .getFinalizers())
+                .containsExactly("example.com/vault");
+        assertThat(isHeld("next")).isTrue();
+    }
+
+    private boolean isHeld(String name) {
+        return !Json.list(broker.cluster.get(SECRETS + "/" + name).orElseThrow(), "metadata", "finalizers")
+                .isEmpty();
+    }
+}

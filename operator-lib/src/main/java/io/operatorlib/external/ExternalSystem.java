@@ -1,0 +1,123 @@
+package io.operatorlib.external;
+
+import io.operatorlib.Controller;
+import io.operatorlib.Kind;
+import io.operatorlib.Meta;
+import io.operatorlib.Resource;
+import io.operatorlib.internal.engine.DeclaredSystems;
+import io.operatorlib.internal.engine.systems.ImmutableSystemSettings;
+import io.operatorlib.internal.engine.systems.SystemSettings;
+import io.operatorlib.internal.kube.Names;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * An external system in which each resource has objects of its own. An immutable value: each method returns a new one.
+ *
+ * <pre>{@code
+ * var broker = ExternalSystem.of(APP, "example.com/broker", app -> clusterName + "/" + app.key())
+ *         .credentials(app -> app.spec().brokerSecret())
+ *         .kind(QUEUE, new QueueClient());
+ *
+ * Controller.of(APP).manages(broker).reconcile(seen -> Plan.of(status)
+ *         .apply(QUEUE, seen.spec().queue(), new Queue(seen.spec().partitions()))
+ *         .prune(QUEUE));
+ * }</pre>
+ *
+ * <p>The library lists each resource's objects regularly, and creates or updates those that differ from the plan. When the resource is
+ * deleted, it deletes them, after all other cleanups of the controller. It needs {@link io.operatorlib.Defaults#V0_3} or later.
+ */
+public final class ExternalSystem<S, T> {
+    /** A longer time is probably a mistake in the unit. */
+    private static final Duration LONGEST = Duration.ofDays(1);
+
+    private final ImmutableSystemSettings<S, T> settings;
+
+    private ExternalSystem(ImmutableSystemSettings<S, T> settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * A system without kinds.
+     *
+     * @param name such as {@code example.com/broker}. It is the finalizer of the resources, so keep it in later releases
+     * @param owner a pure function that gives the key by which the system knows the objects of a resource. Resources with the same key
+     *     delete each other's objects, so put in the name of the Kubernetes cluster, the namespace and the name. The key must never change
+     */
+    public static <S, T> ExternalSystem<S, T> of(Kind<S, T> resources, String name, Function<Meta, String> owner) {
+        Names.requireQualified("an external system", name);
+        return new ExternalSystem<>(ImmutableSystemSettings.of(resources, name, owner));
+    }
+
+    /** Adds a kind. Add one that depends on another kind after that one: a cleanup deletes the last kind first. */
+    public <D> ExternalSystem<S, T> kind(ExternalKind<D> kind, ExternalClient<D> client) {
+        var kinds = new ArrayList<>(settings.kinds());
+        kinds.add(new SystemSettings.KindWithClient<>(kind, Objects.requireNonNull(client)));
+        return new ExternalSystem<>(settings.withKinds(kinds));
+    }
+
+    /**
+     * Names a Secret beside each resource, whose values clients get from {@link ExternalCall#credential}. The Secret is kept for the
+     * cleanup, as by {@link Controller#cleanupNeeds}.
+     */
+    public ExternalSystem<S, T> credentials(Function<Resource<S, T>, String> secret) {
+        return new ExternalSystem<>(settings.withCredentials(secret));
+    }
+
+    /**
+     * Leaves the objects of these resources in the system when the resource is deleted. A later resource with the same owner key finds
+     * them again. The predicate also ends a deletion that has begun.
+     */
+    public ExternalSystem<S, T> keptIf(Predicate<Resource<S, T>> kept) {
+        return new ExternalSystem<>(settings.withKept(kept));
+    }
+
+    /** Sets the time between two listings of a resource at rest; by default one minute. */
+    public ExternalSystem<S, T> interval(Duration time) {
+        return new ExternalSystem<>(settings.withInterval(check("interval", time)));
+    }
+
+    /** Sets how long one call of a client may take; by default 30 seconds. */
+    public ExternalSystem<S, T> deadline(Duration time) {
+        return new ExternalSystem<>(settings.withDeadline(check("deadline", time)));
+    }
+
+    /**
+     * Declares how long a write can take to show in a listing. The library then lists a resource's objects no earlier than this after its
+     * last write, and after the operator's start. Otherwise a cleanup could overlook a new object.
+     */
+    public ExternalSystem<S, T> listingDelay(Duration time) {
+        return new ExternalSystem<>(settings.withListingDelay(check("listingDelay", time)));
+    }
+
+    /**
+     * Limits the calls of this process, for all resources and all systems of this name together. The interval grows if listings would
+     * use more than half of them.
+     */
+    public ExternalSystem<S, T> callsPerSecond(double rate) {
+        if (!(rate >= 1.0 / LONGEST.toSeconds())) {
+            throw new IllegalArgumentException("callsPerSecond must allow at least one call a day, not " + rate);
+        }
+        return new ExternalSystem<>(settings.withGap(
+                Duration.ofNanos((long) Math.ceil(Duration.ofSeconds(1).toNanos() / rate))));
+    }
+
+    private static Duration check(String setting, Duration time) {
+        if (time.isNegative() || time.isZero() || time.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException(setting + " must be positive and at most one day, not " + time);
+        }
+        return time;
+    }
+
+    /**
+     * Use {@link Controller#manages}.
+     *
+     * @hidden
+     */
+    public Controller<S, T> addTo(Controller<S, T> controller) {
+        return DeclaredSystems.add(controller, settings);
+    }
+}

@@ -1,0 +1,155 @@
+package io.operatorlib.internal.engine.systems;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.Comparators;
+import io.operatorlib.ActionContext;
+import io.operatorlib.ActionRejectedException;
+import io.operatorlib.ExternalState;
+import io.operatorlib.Observed;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.external.ExternalCall;
+import io.operatorlib.external.ExternalClient;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.external.RetryAfterException;
+import io.operatorlib.internal.engine.observe.NeededSecret;
+import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Makes the calls for one kind of external objects of a running controller.
+ *
+ * <p><b>Guarantees.</b> Each call has waited for its turn, and a write has checked the leadership afterwards. No exception carries the
+ * password of its call. A listing begins no earlier than the system's delay after the resource's last write, or after this process
+ * has first met the resource, since a former leader may just have written.
+ */
+public final class ManagedKind<S, T, D> {
+    /** Resources report a longer pause, and sit a shorter one out. */
+    private static final Duration SHORT_PAUSE = Duration.ofSeconds(10);
+
+    private final SystemSettings<S, T> system;
+    private final ExternalKind<D> kind;
+    private final ExternalClient<D> client;
+    private final CallPacer pacer;
+    private final Scheduler scheduler;
+    private final Map<ResourceKey, Long> lastWrites = new ConcurrentHashMap<>();
+    private final Map<ResourceKey, Integer> requestsOfListing = new ConcurrentHashMap<>();
+
+    /** A method of the client. */
+    @FunctionalInterface
+    interface Write<D> {
+        void call(ExternalClient<D> client, ExternalCall call) throws Exception;
+    }
+
+    ManagedKind(DeclaredListing<S, T, D> listing, CallPacer pacer, Scheduler scheduler) {
+        this.system = listing.system();
+        this.kind = listing.declared().kind();
+        this.client = listing.declared().client();
+        this.pacer = pacer;
+        this.scheduler = scheduler;
+        pacer.limit(system.gap());
+    }
+
+    SystemSettings<S, T> system() {
+        return system;
+    }
+
+    ExternalKind<D> kind() {
+        return kind;
+    }
+
+    /** How long the next listing for a resource has to wait. */
+    public Duration untilListing(ResourceKey resource) {
+        long now = scheduler.nanoTime();
+        Duration delay = system.listingDelay().minusNanos(now - lastWrites.computeIfAbsent(resource, any -> now));
+        return Comparators.max(delay, pacer.untilResumed());
+    }
+
+    public Duration interval() {
+        return pacer.stretch(system.interval());
+    }
+
+    boolean isAboutToBeListed(Observed<S, T> seen) {
+        return seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown
+                && unknown.pending()
+                && pacer.untilResumed().compareTo(SHORT_PAUSE) <= 0;
+    }
+
+    /** Completes "waiting until"; empty if the listing is known. */
+    Optional<String> describeUnknown(Observed<S, T> seen) {
+        return seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown
+                ? Optional.of("each " + kind + " can be listed: "
+                        + (unknown.pending() ? RunningCall.PAUSED : unknown.reason()))
+                : Optional.empty();
+    }
+
+    Duration ageOf(Listing listing) {
+        return Duration.ofNanos(scheduler.nanoTime() - listing.began());
+    }
+
+    public Listing list(Observed<S, T> seen) throws Exception {
+        RunningCall call = begin(seen, Optional.empty(), system::deadline);
+        long began = scheduler.nanoTime();
+        try {
+            return new Listing(client.list(call), began);
+        } catch (RetryAfterException e) {
+            pacer.pause(e.pause());
+            throw e;
+        } finally {
+            Integer before = requestsOfListing.put(seen.meta().key(), call.requests());
+            pacer.countListings(call.requests() - Objects.requireNonNullElse(before, 0));
+        }
+    }
+
+    void write(Observed<S, T> seen, Optional<String> password, ActionContext context, Write<D> write) throws Exception {
+        RunningCall call = begin(seen, password, () -> context.timeout(system.deadline()));
+        var unused = context.remainingTime(); // also for a client that never asks
+        try {
+            write.call(client, call);
+        } catch (Exception e) {
+            if (e instanceof RetryAfterException asked) {
+                pacer.pause(asked.pause());
+            }
+            throw password.isPresent() ? hide(password.get(), e) : e;
+        } finally {
+            lastWrites.put(seen.meta().key(), scheduler.nanoTime());
+        }
+    }
+
+    /** Many systems repeat the request in their error. */
+    private static Exception hide(String password, Exception e) {
+        if (Throwables.getCausalChain(e).stream()
+                .noneMatch(cause -> String.valueOf(cause.getMessage()).contains(password))) {
+            return e;
+        }
+        String reason = e instanceof ActionRejectedException rejected
+                ? rejected.reason()
+                : e.getClass().getSimpleName();
+        return new ActionRejectedException(
+                reason, String.valueOf(e.getMessage()).replace(password, "***"));
+    }
+
+    private RunningCall begin(Observed<S, T> seen, Optional<String> password, Supplier<Duration> remaining)
+            throws InterruptedException {
+        String owner = system.owner().apply(seen.meta());
+        if (owner.isBlank()) {
+            throw new IllegalArgumentException(
+                    "the owner key for " + system.name() + " is empty, and could select the objects of others");
+        }
+        Optional<NeededSecret> credentials = system.credentials()
+                .map(secret -> secret.apply(seen.resource()))
+                .map(name -> NeededSecret.find(seen, name)
+                        .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
+        RunningCall.awaitTurn(pacer);
+        return new RunningCall(owner, credentials, password, pacer, remaining);
+    }
+
+    void forget(ResourceKey resource) {
+        lastWrites.remove(resource);
+        pacer.countListings(-Objects.requireNonNullElse(requestsOfListing.remove(resource), 0));
+    }
+}

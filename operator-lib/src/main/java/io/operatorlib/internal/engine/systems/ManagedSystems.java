@@ -1,0 +1,100 @@
+package io.operatorlib.internal.engine.systems;
+
+import com.google.common.base.Suppliers;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.spi.Scheduler;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The kinds of external objects of one running controller. */
+public final class ManagedSystems<S, T> {
+    private final Controller<S, T> controller;
+    private final Map<Class<?>, ManagedKind<S, T, ?>> kinds = new LinkedHashMap<>();
+
+    /** @param pacers gives the operator's pacer for the name of a system */
+    public ManagedSystems(Controller<S, T> controller, Function<String, CallPacer> pacers, Scheduler scheduler) {
+        this.controller = controller;
+        for (DeclaredListing<S, T, ?> listing : DeclaredListing.findAll(controller)) {
+            kinds.put(
+                    listing.declared().kind().type(),
+                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), scheduler));
+        }
+    }
+
+    /** The kind that is polled under a class; empty for any other poll. */
+    public Optional<ManagedKind<S, T, ?>> find(Class<?> type) {
+        return Optional.ofNullable(kinds.get(type));
+    }
+
+    /** Tells whether a listing is about to arrive. No plan is made before, or each write and each restart would change the conditions. */
+    public boolean awaitListing(Observed<S, T> seen) {
+        return !kinds.isEmpty() && findNeeded(seen).anyMatch(kind -> kind.isAboutToBeListed(seen));
+    }
+
+    /** The plan that the executor gets. */
+    public Plan<T> expand(Plan<T> plan, Snapshot<S, T> from) {
+        if (kinds.isEmpty()) {
+            return plan;
+        }
+        Observed<S, T> seen = from.seen();
+        Optional<String> unknown = findNeeded(seen)
+                .flatMap(kind -> kind.describeUnknown(seen).stream())
+                .findFirst();
+        if (unknown.isPresent() && seen.deleting()) {
+            // a cleanup that has found no database would skip its last backup
+            return Plan.<T>withoutStatus().waitUntil(false, unknown.get());
+        }
+        var expansion = new PlanExpansion<>(this::require, from, Suppliers.memoize(() -> findSecrets(seen)));
+        return new Plan<>(
+                unknown.isPresent() ? null : plan.status(),
+                expansion.expandAll(plan.steps()),
+                plan.conditions(),
+                plan.events(),
+                plan.finalizers(),
+                plan.requeueAfter());
+    }
+
+    /** All kinds; for a deleted resource, those whose objects are still to be deleted. */
+    private Stream<ManagedKind<S, T, ?>> findNeeded(Observed<S, T> seen) {
+        return kinds.values().stream()
+                .filter(each -> !seen.deleting()
+                        || (seen.meta().finalizers().contains(each.system().name())
+                                && !each.system().kept().test(seen.resource())));
+    }
+
+    private ManagedKind<S, T, ?> require(ExternalKind<?> kind) {
+        return find(kind.type())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "no system of the controller has the kind " + kind + ": add ExternalSystem.kind(...)"));
+    }
+
+    private List<V1Secret> findSecrets(Observed<S, T> seen) {
+        boolean watches = controller.watched().stream()
+                .anyMatch(each -> each.selection().seenAs().equals(V1Secret.class));
+        boolean owns =
+                controller.owned().stream().anyMatch(each -> each.seenAs().equals(V1Secret.class));
+        var secrets = new ArrayList<V1Secret>();
+        if (owns || !watches) {
+            secrets.addAll(seen.owned(V1Secret.class)); // without either, this throws with the advice
+        }
+        if (watches) {
+            secrets.addAll(seen.watched(V1Secret.class));
+        }
+        return secrets;
+    }
+
+    public void forget(ResourceKey resource) {
+        kinds.values().forEach(kind -> kind.forget(resource));
+    }
+}

@@ -1,0 +1,162 @@
+package io.operatorlib.internal.engine.systems;
+
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Step;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.markers.ExternalApply;
+import io.operatorlib.internal.engine.markers.ExternalPrune;
+import io.operatorlib.internal.engine.markers.WaitUntil;
+import io.operatorlib.internal.engine.observe.Snapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the statements about external objects in one plan by actions and waits, which are all that the executor gets to see.
+ *
+ * <p><b>Flow.</b> Successive applies of one kind → their writes → one wait, until a listing shows them all. So the number of
+ * listings does not grow with the number of objects.
+ *
+ * <p><b>Guarantees.</b> Nothing is pruned without a listing, while the observation may lack objects, or while an earlier external
+ * object or {@code waitUntil} is not done, even in an independent part.
+ */
+final class PlanExpansion<S, T> {
+    private final Function<ExternalKind<?>, ManagedKind<S, T, ?>> kinds;
+    private final Snapshot<S, T> from;
+    private final Supplier<List<V1Secret>> secrets;
+    private final Map<Class<?>, Map<String, ExternalApply>> wanted = new HashMap<>();
+    private final Map<Class<?>, KindSteps<S, T, ?>> listed = new HashMap<>();
+    private Optional<String> firstWait = Optional.empty();
+
+    /** @param secrets those in which passwords can be */
+    PlanExpansion(
+            Function<ExternalKind<?>, ManagedKind<S, T, ?>> kinds,
+            Snapshot<S, T> from,
+            Supplier<List<V1Secret>> secrets) {
+        this.kinds = kinds;
+        this.from = from;
+        this.secrets = secrets;
+    }
+
+    List<Step> expandAll(List<Step> steps) {
+        collectWanted(steps);
+        return expand(steps, new HashSet<>());
+    }
+
+    private void collectWanted(List<Step> steps) {
+        for (Step step : steps) {
+            if (step instanceof Step.Independent part) {
+                collectWanted(part.steps());
+            } else if (step instanceof Step.Waiting part) {
+                collectWanted(part.steps());
+            } else if (actionOf(step) instanceof ExternalApply object) {
+                ExternalApply other = wantedOf(object.kind()).put(object.name(), object);
+                if (other != null && !other.equals(object)) {
+                    throw new IllegalArgumentException(
+                            "the plan applies " + object + " twice, with different values: remove one");
+                }
+            }
+        }
+    }
+
+    private Map<String, ExternalApply> wantedOf(ExternalKind<?> kind) {
+        return wanted.computeIfAbsent(kind.type(), any -> new HashMap<>());
+    }
+
+    private List<Step> expand(List<Step> sequence, Set<ExternalApply> applied) {
+        var steps = new ArrayList<Step>();
+        Optional<String> awaited = Optional.empty();
+        for (int i = 0; i < sequence.size(); i++) {
+            Step step = sequence.get(i);
+            if (actionOf(step) instanceof ExternalApply object) {
+                Optional<String> own = apply(object, steps, applied.add(object));
+                awaited = awaited.or(() -> own);
+                if (!(i + 1 < sequence.size()
+                        && actionOf(sequence.get(i + 1)) instanceof ExternalApply next
+                        && next.kind().type().equals(object.kind().type()))) {
+                    awaited.ifPresent(what -> waitUntil(what, steps));
+                    awaited = Optional.empty();
+                }
+            } else if (actionOf(step) instanceof ExternalPrune prune) {
+                findListed(prune.kind(), steps).ifPresent(found -> prune(prune.kind(), found, steps));
+            } else if (actionOf(step) instanceof WaitUntil wait && !wait.ready()) {
+                waitUntil(wait.what(), steps);
+            } else {
+                steps.add(
+                        step instanceof Step.Independent part
+                                ? new Step.Independent(expand(part.steps(), applied))
+                                : step);
+            }
+        }
+        return steps;
+    }
+
+    /** @param writes false for the repetition of a statement, which only waits */
+    private Optional<String> apply(ExternalApply object, List<Step> steps, boolean writes) {
+        Optional<KindSteps<S, T, ?>> found = findListed(object.kind(), steps);
+        Optional<V1Secret> secret = object.password().flatMap(this::findSecret);
+        if (object.password().isPresent() && secret.isEmpty()) {
+            ExternalApply.Password place = object.password().get();
+            waitUntil("the Secret " + place.secret() + " has the key " + place.key() + " for " + object, steps);
+            return Optional.empty();
+        }
+        return found.flatMap(kind -> kind.apply(object, secret, writes ? steps : new ArrayList<>()));
+    }
+
+    private Optional<V1Secret> findSecret(ExternalApply.Password place) {
+        return secrets.get().stream()
+                .filter(secret -> hasName(secret, place.secret())
+                        && KindSteps.readPassword(secret, place).isPresent())
+                .findFirst();
+    }
+
+    private boolean hasName(KubernetesObject secret, String name) {
+        String namespace = from.key().namespace();
+        return name.equals(secret.getMetadata().getName())
+                && (namespace.isEmpty() || namespace.equals(secret.getMetadata().getNamespace()));
+    }
+
+    private void prune(ExternalKind<?> kind, KindSteps<S, T, ?> found, List<Step> steps) {
+        Set<String> names = wantedOf(kind).keySet();
+        List<String> unwanted = found.findUnwanted(names);
+        if (unwanted.isEmpty()) {
+            steps.addAll(from.meta().deleting() ? List.of() : found.forgetPasswords(names));
+            return;
+        }
+        Optional<String> obstacle = firstWait.or(() -> from.gaps().all().stream()
+                .filter(any -> !from.meta().deleting())
+                .findFirst()
+                .map(gap -> "the observation is complete: " + gap));
+        if (obstacle.isEmpty()) {
+            unwanted.forEach(name -> steps.add(found.delete(name)));
+        }
+        waitUntil(obstacle.orElse("the " + kind + " " + unwanted.get(0) + " is gone"), steps);
+    }
+
+    /** Adds a wait if the listing is unknown. */
+    private Optional<KindSteps<S, T, ?>> findListed(ExternalKind<?> kind, List<Step> steps) {
+        ManagedKind<S, T, ?> managed = kinds.apply(kind);
+        managed.describeUnknown(from.seen()).ifPresent(what -> waitUntil(what, steps));
+        return Listing.of(from.seen(), kind)
+                .map(listing -> listed.computeIfAbsent(kind.type(), any -> new KindSteps<>(managed, from, listing)));
+    }
+
+    private void waitUntil(String what, List<Step> steps) {
+        firstWait = firstWait.or(() -> Optional.of(what));
+        steps.add(DeprecatedTypes.stepOf(new WaitUntil(false, what)));
+    }
+
+    private static @Nullable ExternalAction actionOf(Step step) {
+        return step instanceof Step.Perform perform ? DeprecatedTypes.actionOf(perform) : null;
+    }
+}

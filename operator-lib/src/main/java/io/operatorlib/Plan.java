@@ -259,7 +259,7 @@ public record Plan<T>(
 
     /**
      * Deletes the resource's external objects of a kind that no step of this plan applies, and waits until they are gone. They may hold
-     * data, so {@link #prune()} leaves them alone. Nothing is deleted until the external objects of all earlier steps are as wanted.
+     * data, so {@link #prune()} leaves them alone. Nothing is deleted until all earlier steps are done, and all polls have answered.
      */
     public Plan<T> prune(ExternalKind<?> kind) {
         return run(new ExternalPrune(Objects.requireNonNull(kind)));

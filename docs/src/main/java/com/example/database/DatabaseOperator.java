@@ -60,7 +60,7 @@ final class DatabaseOperator {
     /** @param cluster a name that no other Kubernetes cluster uses on the same servers */
     static Operator operator(String cluster, ExternalClient<Role> roles, ExternalClient<Catalog> catalogs) {
         // region external-system
-        var postgres = ExternalSystem.of(DATABASE, "example.com/postgres", meta -> cluster + "/" + meta.key())
+        var postgres = ExternalSystem.of(DATABASE, "example.com/postgres", meta -> cluster + "/databases/" + meta.key())
                 .credentials(database -> database.spec().server())
                 .kind(ROLE, roles)
                 .kind(CATALOG, catalogs)
@@ -111,8 +111,9 @@ final class DatabaseOperator {
     static Plan<DatabaseStatus> backUp(Observed<DatabaseSpec, DatabaseStatus> seen) {
         Plan<DatabaseStatus> plan = Plan.withoutStatus();
         String url = seen.spec().backupUrl();
-        if (url != null && CATALOG.find(seen, name(seen)).filter(Catalog::open).isPresent()) {
-            plan = plan.applyAndWait(Rollout.of(seen, lastBackup(seen, url)));
+        if (url != null && CATALOG.find(seen, name(seen)).isPresent()) {
+            plan = plan.apply(CATALOG, name(seen), new Catalog(name(seen), true, 0))
+                    .applyAndWait(Rollout.of(seen, lastBackup(seen, url)));
         }
         for (V1Secret login : seen.owned(V1Secret.class)) {
             plan = plan.delete(login);

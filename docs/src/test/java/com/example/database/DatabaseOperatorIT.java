@@ -163,7 +163,7 @@ class DatabaseOperatorIT {
 
     /** It belongs to a resource of the same namespace and name in another Kubernetes cluster. */
     private void leavesATakenNameAlone() throws Exception {
-        postgres.ask("CREATE ROLE west LOGIN PASSWORD 'theirs'; COMMENT ON ROLE west IS 'west/one/shop'");
+        postgres.ask("CREATE ROLE west LOGIN PASSWORD 'theirs'; COMMENT ON ROLE west IS 'west/databases/one/shop'");
         edit(Map.of("user", "west"));
         await(() -> assertThat(get("one").toString())
                 .contains("Perform the creation of the role west: ERROR: role \\\"west\\\" already exists"));

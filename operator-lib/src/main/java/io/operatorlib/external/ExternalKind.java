@@ -57,7 +57,7 @@ public final class ExternalKind<D> {
      * The resource's object with this name, as it was last listed; empty if it does not exist.
      *
      * <p>It is also empty while the listing fails. The library then leaves the fields of the status as they are, stops the plan at the
-     * first step of this kind, and holds cleanups back. So put a child that needs the object after the object's own step.
+     * first step of this kind, and holds cleanups back. So put a child that needs the object, and its pruning, after the object's own step.
      */
     public Optional<D> find(Observed<?, ?> seen, String objectName) {
         return Listing.of(seen, this).map(listing -> listing.get(objectName)).map(type::cast);

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * An external system in which each resource has objects of its own. An immutable value: each method returns a new one.
  *
  * <pre>{@code
- * var broker = ExternalSystem.of(APP, "example.com/broker", app -> clusterName + "/" + app.key())
+ * var broker = ExternalSystem.of(APP, "example.com/broker", app -> clusterName + "/apps/" + app.key())
  *         .credentials(app -> app.spec().brokerSecret())
  *         .kind(QUEUE, new QueueClient());
  *
@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>The library lists each resource's objects regularly, and creates or updates those that differ from the plan. When the resource is
- * deleted, it deletes them, after all other cleanups of the controller. It needs {@link io.operatorlib.Defaults#V0_3} or later.
+ * deleted, it deletes them, after all other cleanups of the operator. It needs {@link io.operatorlib.Defaults#V0_3} or later.
  */
 public final class ExternalSystem<S, T> {
     /** A longer time is probably a mistake in the unit. */
@@ -45,7 +45,7 @@ public final class ExternalSystem<S, T> {
      *
      * @param name such as {@code example.com/broker}. It is the finalizer of the resources, so keep it in later releases
      * @param owner a pure function that gives the key by which the system knows the objects of a resource. Resources with the same key
-     *     delete each other's objects, so put in the name of the Kubernetes cluster, the namespace and the name. The key must never change
+     *     delete each other's objects, so put in the name of the Kubernetes cluster, the kind, the namespace and the name. The key must never change
      */
     public static <S, T> ExternalSystem<S, T> of(Kind<S, T> resources, String name, Function<Meta, String> owner) {
         Names.requireQualified("an external system", name);

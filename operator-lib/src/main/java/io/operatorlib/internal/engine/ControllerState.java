@@ -47,7 +47,8 @@ final class ControllerState<S, T> {
                 context.scheduler,
                 context.settings.rules());
         Kind<S, T> kind = controller.kind();
-        this.systems = new ManagedSystems<>(controller, context::pacer, context.scheduler);
+        this.systems = new ManagedSystems<>(
+                controller, context::pacer, context.scheduler, observer, context.listCleanups(kind));
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,

@@ -94,6 +94,7 @@ public record DeclaredFunctions<S, T>(
                 }
             }
         }
+        DeclaredSystems.checkOwnerKeys(controllers);
     }
 
     private void checkComplete(Controller<?, ?> controller, Rules rules) {

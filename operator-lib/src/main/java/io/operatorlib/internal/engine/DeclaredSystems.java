@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
 import io.operatorlib.Controller;
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.compat.DeprecatedTypes;
@@ -14,7 +15,11 @@ import io.operatorlib.internal.engine.systems.ExternalWrite;
 import io.operatorlib.internal.engine.systems.Listing;
 import io.operatorlib.internal.engine.systems.SystemSettings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -37,7 +42,9 @@ public final class DeclaredSystems {
         Controller<S, T> complete = addHandlerAndCleanup(polling, system);
         return system.credentials()
                 .map(secret -> new SecretNeeds.Need<S, T>(
-                        system.name(), secret.andThen(Set::of), system.kept().negate()))
+                        system.name(),
+                        secret.andThen(name -> name == null ? Set.of() : Set.of(name)),
+                        system.kept().negate()))
                 .map(need -> SecretNeeds.add(complete, need))
                 .orElse(complete);
     }
@@ -118,6 +125,42 @@ public final class DeclaredSystems {
             if (!controller.finalizers().contains(need.cleanup())) {
                 throw new IllegalArgumentException("cleanupNeeds names " + need.cleanup()
                         + ", but the controller's finalizers are " + controller.finalizers());
+            }
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} if two controllers would take each other's objects for their own, and prune them. */
+    static void checkOwnerKeys(List<Controller<?, ?>> controllers) {
+        if (controllers.stream()
+                        .filter(each -> !DeclaredListing.findAll(each).isEmpty())
+                        .count()
+                < 2) {
+            return;
+        }
+        var keys = new HashSet<List<Object>>();
+        for (Controller<?, ?> controller : controllers) {
+            for (DeclaredListing<?, ?, ?> listing : DeclaredListing.findAll(controller)) {
+                String kind = controller.kind().kind();
+                var sample = new Meta(
+                        "default",
+                        "example",
+                        "uid-of-" + kind,
+                        "1",
+                        1,
+                        Map.of(),
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        Instant.EPOCH,
+                        null);
+                if (!keys.add(List.of(
+                        listing.declared().kind().type(),
+                        String.valueOf(listing.system().owner().apply(sample))))) {
+                    throw new IllegalArgumentException(
+                            "the controller of " + kind + " has the same owner keys for each "
+                                    + listing.declared().kind()
+                                    + " as another one, so they would delete each other's objects: put the kind into the key");
+                }
             }
         }
     }

@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Controller;
+import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Informer;
@@ -11,6 +12,7 @@ import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.events.EventRecorder;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
+import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
@@ -167,6 +169,17 @@ final class EngineContext {
     /** The pacer that all controllers share for an external system. Called only while they are built. */
     CallPacer pacer(String system) {
         return pacers.computeIfAbsent(system, any -> new CallPacer(scheduler));
+    }
+
+    /** The finalizers of all controllers of a kind, without those of external systems. */
+    List<String> listCleanups(Kind<?, ?> kind) {
+        return appliers.keySet().stream()
+                .filter(controller -> KindRef.of(controller.kind()).equals(KindRef.of(kind)))
+                .flatMap(controller -> DeclaredFunctions.of(controller).cleanups().stream())
+                .filter(cleanup -> !cleanup.last())
+                .map(DeclaredCleanup::finalizer)
+                .sorted()
+                .toList();
     }
 
     /** The field manager under which a controller applies objects. */

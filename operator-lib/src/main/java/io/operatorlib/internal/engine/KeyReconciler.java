@@ -270,7 +270,8 @@ final class KeyReconciler<S, T> {
         } catch (ApiException | KubeApi.NoReplyException e) {
             return readFailed(attempt, e);
         }
-        if (state.systems.awaitListing(from.seen())) {
+        if (state.systems.awaitListing(from.seen())
+                || (state.systems.haveNewCredentials(from.seen()) && state.poller.refresh(from.key()))) {
             return ReconcileResult.of(new End.Delayed(LISTING_RECHECK));
         }
         Optional<Reconciler<S, T>> function;

@@ -60,6 +60,7 @@ final class Broker implements AutoCloseable {
     /** Gets the method and the name of each call first, and may throw. */
     BiConsumer<String, ExternalCall> fault = (what, call) -> {};
 
+    UnaryOperator<Operator> extension = operator -> operator;
     Duration lag = Duration.ZERO;
     Reconciler<Spec, Status> reconciler = Broker::planAll;
 
@@ -78,8 +79,8 @@ final class Broker implements AutoCloseable {
                     .credentials(tenant -> tenant.spec().secret())
                     .kind(USER, observe(simulatedUsers.client(ports)))
                     .kind(QUEUE, observe(simulatedQueues.client(ports)));
-            Operator.named("tenants")
-                    .defaults(Defaults.V0_4)
+            extension
+                    .apply(Operator.named("tenants").defaults(Defaults.V0_4))
                     .crd(Crd.hub(TENANT))
                     .controller(Controller.of(TENANT)
                             .owns(V1Secret.class)

@@ -4,18 +4,28 @@ import static io.operatorlib.enginetests.systems.Broker.QUEUE;
 import static io.operatorlib.enginetests.systems.Broker.TENANT;
 import static io.operatorlib.enginetests.systems.Broker.TENANTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.ActionRejectedException;
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Meta;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
+import io.operatorlib.external.ExternalSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +101,8 @@ class ExternalObjectsTest {
     void anErrorThatRepeatsThePasswordIsShownWithoutIt() {
         broker.fault = (what, call) -> {
             if (what.startsWith("setPassword")) {
-                throw new UncheckedIOException(new IOException("too weak: " + call.password()));
+                throw new UncheckedIOException(
+                        new IOException("too weak: " + call.password() + " from " + call.credential("token")));
             }
         };
         broker.start();
@@ -99,7 +110,7 @@ class ExternalObjectsTest {
         broker.declare("a", 1);
 
         assertThat(broker.status("a"))
-                .contains("the change of the password of the user a", "too weak: ***")
+                .contains("the change of the password of the user a", "too weak: *** from ***")
                 .doesNotContain(readPassword());
         assertThat(broker.isReady("a")).isFalse();
     }
@@ -198,6 +209,112 @@ class ExternalObjectsTest {
         broker.delete("a");
 
         assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void pruningWaitsForAnIndependentPartThatHasFailed() {
+        broker.reconciler = seen -> Broker.planQueues(seen)
+                .independently(part -> part.apply(new V1Secret()
+                        .metadata(seen.childMeta(seen.spec().queues().get(0)))))
+                .prune(QUEUE);
+        broker.start();
+        broker.declare("a", 1, "old");
+
+        broker.declare("a", 1, "INVALID");
+        assertThat(broker.queues.objects()).containsKey("old");
+        broker.declare("a", 1, "new");
+
+        assertThat(broker.queues.objects()).containsOnlyKeys("new");
+    }
+
+    @Test
+    void aPlanThatHasNotSeenItsNewSecretPrunesNothing() {
+        broker.reconciler =
+                seen -> (seen.owned(V1Secret.class).isEmpty() ? Plan.<Status>withoutStatus() : Broker.planQueues(seen))
+                        .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
+                                .password("password"))
+                        .prune(QUEUE);
+        broker.start(system -> system.keptIf(tenant -> true));
+        broker.declare("a", 1, "in");
+        broker.delete("a");
+
+        broker.declare("a", 1, "in");
+
+        assertThat(broker.writes()).containsExactly("create in");
+    }
+
+    @Test
+    void aRevertStopsTheDeletions() {
+        broker.start(system -> system.callsPerSecond(1));
+        broker.declare("a", 1, "x", "y", "z");
+        broker.cluster.edit(TENANT, "a", spec -> new Spec("admin", List.of(), 1));
+        broker.sim.eventually(
+                Duration.ofMinutes(1),
+                "a queue is gone",
+                () -> broker.queues.objects().size() < 3);
+
+        broker.declare("a", 1, "x", "y", "z");
+
+        assertThat(broker.writes()).endsWith("create z", "delete z", "create z");
+    }
+
+    @Test
+    void theObjectsOutliveTheCleanupOfAnotherController() {
+        broker.extension = operator -> operator.controller(Controller.of(TENANT)
+                .cleanup(
+                        "example.com/backup",
+                        seen -> Plan.<Status>withoutStatus()
+                                .waitUntil(seen.spec().size() == 0, "the backup ends"))
+                .reconcile("backup", seen -> Plan.withoutStatus()));
+        broker.start();
+        broker.declare("a", 1, "in");
+
+        broker.delete("a");
+        assertThat(broker.queues.objects()).containsKey("in");
+        broker.declare("a", 0, "in");
+
+        assertThat(broker.queues.objects()).isEmpty();
+        assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void twoControllersWithTheSameOwnerKeysAreRefused() {
+        Function<String, Controller<?, ?>> controller = name -> Controller.of(TENANT)
+                .manages(ExternalSystem.of(TENANT, "example.com/" + name, Meta::name)
+                        .kind(QUEUE, broker.queues))
+                .reconcile(name, Broker::planQueues);
+        var operator = Operator.named("tenants").defaults(Defaults.V0_4).controller(controller.apply("one"));
+
+        assertThatThrownBy(() -> operator.controller(controller.apply("two")))
+                .hasMessageContaining("put the kind into the key");
+    }
+
+    @Test
+    void aRefusedUpdateKeepsItsBackoffAlthoughEachListingDiffers() {
+        broker.start(system -> system.callsPerSecond(10));
+        broker.declare("a", 1, "in");
+        broker.fault = (what, call) -> {
+            broker.queues.objects().put("in", new Queue(broker.calls.size()));
+            if (what.startsWith("update")) {
+                throw new ActionRejectedException("Refused", "the queue cannot shrink");
+            }
+        };
+
+        broker.settle();
+
+        assertThat(Collections.frequency(broker.writes(), "update in")).isBetween(5, 20);
+    }
+
+    @Test
+    void anEditOfTheCredentialsCausesAListing() {
+        broker.start(system -> system.interval(Duration.ofHours(1)));
+        broker.declare("a", 1, "in");
+        broker.queues.objects().clear();
+
+        broker.cluster.patch(Broker.SECRETS + "/admin", "{\"stringData\":{\"endpoint\":\"next\"}}");
+        broker.settle();
+
+        assertThat(broker.queues.objects()).containsKey("in");
     }
 
     private String readPassword() {

@@ -222,7 +222,8 @@ public final class HeldSecrets<S, T> {
         caches.of(primary).in(key.namespace()).stream()
                 .takeWhile(any -> !unneeded.isEmpty())
                 .forEach(reader -> removeNeeded(unneeded, reader.json(), key));
-        if (unneeded.isEmpty()) {
+        if (unneeded.isEmpty()
+                || caches.of(WatchSelector.of(NeededSecret.SELECTION)).get(key).isEmpty()) {
             return;
         }
         Optional<Meta> secret = writer.client().find(SECRETS, key).map(codec::meta);

@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 
 /** The Secrets that the cleanups of a controller need. It is stored as the function of one reference, because a controller cannot grow. */
 public record SecretNeeds<S, T>(List<Need<S, T>> all) implements Function<Resource<S, T>, Set<ResourceKey>> {
+    public static final String FINALIZER_PREFIX = "needed-by.operatorlib.io/";
+
     /**
      * The Secrets of one cleanup.
      *
@@ -34,7 +36,7 @@ public record SecretNeeds<S, T>(List<Need<S, T>> all) implements Function<Resour
 
         /** The finalizer on the Secrets. It is stored, so it must be the same in every release. */
         String finalizer(KindRef kind) {
-            return "needed-by.operatorlib.io/" + Remembered.hashed(kind.plural(), kind.group() + " " + cleanup);
+            return FINALIZER_PREFIX + Remembered.hashed(kind.plural(), kind.group() + " " + cleanup);
         }
     }
 

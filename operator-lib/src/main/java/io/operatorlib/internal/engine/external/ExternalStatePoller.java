@@ -415,7 +415,8 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                         .filter(other -> !other.equals(slot))
                         .forEach(other -> stateChanged(slot, state, other, now));
                 scheduler.externalStateChanged(slot.type().getSimpleName() + " of " + slot.key());
-                changed.accept(slot.key());
+                // a listing follows each failed write, so a counter in it would end each backoff
+                (systems.find(slot.type()).isPresent() ? sameAfterAction : changed).accept(slot.key());
             }
             case SAME_BUT_AWAITED -> changed.accept(slot.key());
             case SAME_AFTER_ACTION -> sameAfterAction.accept(slot.key());

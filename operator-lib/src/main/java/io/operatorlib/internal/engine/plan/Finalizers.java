@@ -79,6 +79,13 @@ public final class Finalizers<S, T> {
 
     /** The end of the message of a cleanup that waits; empty for a live resource. */
     String describeWayOut(Meta resource) {
+        List<String> all = held(resource).toList();
+        if (all.size() > 1
+                && cleanups.stream().anyMatch(cleanup -> cleanup.last() && all.contains(cleanup.finalizer()))) {
+            // without only the first, the data would be deleted after a skipped backup
+            return ". To delete the resource without the rest of its cleanup, remove the finalizers "
+                    + String.join(" and ", all) + " at once";
+        }
         return findDue(resource)
                 .map(cleanup -> ". To delete the resource without the rest of its cleanup, remove the finalizer "
                         + cleanup.finalizer())

@@ -27,6 +27,10 @@ record StatedPruning(PlanRun<?, ?> run, Step.Prune step) implements PruneRule {
 
     @Override
     public void check(ObjectRef child) {
+        check(run, child.toString());
+    }
+
+    private static void check(PlanRun<?, ?> run, String child) {
         StepRefusedException.checkObserved(child + " stays", run.from().gaps().all());
         run.log().firstOpen().ifPresent(open -> {
             throw new StepRefusedException(
@@ -67,7 +71,12 @@ record StatedPruning(PlanRun<?, ?> run, Step.Prune step) implements PruneRule {
     }
 
     private boolean mayGo(ObjectRef child) {
-        check(child);
+        return mayGo(run, child.toString());
+    }
+
+    /** Returns false if the next plan has to decide, and throws if the step has to wait. */
+    static boolean mayGo(PlanRun<?, ?> run, String child) {
+        check(run, child);
         run.attempt().checkChildrenSeen();
         if (run.attempt().hasGenerated()) {
             run.attempt().postponePruning(); // the reconciler may plan the child once it sees the new Secret

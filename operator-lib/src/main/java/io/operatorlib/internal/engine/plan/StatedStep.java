@@ -8,6 +8,7 @@ import io.operatorlib.Step;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.markers.Facts;
+import io.operatorlib.internal.engine.markers.PruningAction;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.kube.KindRef;
@@ -60,6 +61,12 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
             return prune(name, prune.step());
         }
         if (node instanceof Node.Action action) {
+            if (action.action() instanceof PruningAction deletion
+                    && deletion.prunes()
+                    && !run.from().meta().deleting()
+                    && !StatedPruning.mayGo(run, "the object")) {
+                return new Result(StepState.SKIPPED, "a generated Secret is not observed yet", Hold.ALL);
+            }
             perform(name, action);
         } else if (node instanceof Node.Value value && !run.isStored(value.step())) {
             checkObservation("the value is not stored");

@@ -1,11 +1,15 @@
 package io.operatorlib.internal.engine.systems;
 
 import io.operatorlib.ActionContext;
-import io.operatorlib.ExternalAction;
+import io.operatorlib.internal.engine.markers.PruningAction;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The action that makes one write of an external object. Writes with the same description and value are the same action. */
-public final class ExternalWrite implements ExternalAction {
+public final class ExternalWrite implements PruningAction {
+    /** The value of a deletion. */
+    static final Object ABSENT = Optional.empty();
+
     private final String description;
     private final Object value;
     private final Body body;
@@ -19,6 +23,11 @@ public final class ExternalWrite implements ExternalAction {
         this.description = description;
         this.value = value;
         this.body = body;
+    }
+
+    @Override
+    public boolean prunes() {
+        return value.equals(ABSENT);
     }
 
     public void run(ActionContext context) throws Exception {

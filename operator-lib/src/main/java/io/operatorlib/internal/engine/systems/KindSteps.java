@@ -57,7 +57,7 @@ final class KindSteps<S, T, D> {
         Optional<String> password =
                 secret.flatMap(found -> readPassword(found, object.password().orElseThrow()));
         if (!listed.containsKey(name)) {
-            password.ifPresent(any -> steps.add(new Step.Remember(keyOfPassword(name), null)));
+            steps.add(new Step.Remember(keyOfPassword(name), null));
             steps.add(DeprecatedTypes.stepOf(new ExternalWrite(
                     "the creation of " + object,
                     wanted,
@@ -97,7 +97,10 @@ final class KindSteps<S, T, D> {
 
     Step delete(String name) {
         return DeprecatedTypes.stepOf(
-                change("the deletion of ", name, "", Optional.empty(), (client, call) -> client.delete(call, name)));
+                change("the deletion of ", name, ExternalWrite.ABSENT, Optional.empty(), (client, call) -> {
+                    managed.checkUnedited(from.meta());
+                    client.delete(call, name);
+                }));
     }
 
     /** Forgets the passwords of all objects but these. */
@@ -130,10 +133,13 @@ final class KindSteps<S, T, D> {
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
-    /** With the UID, equal passwords have different stamps, and a restored Secret is sent again. */
-    private static String stamp(KubernetesObject secret, String password) {
+    /** With the UID, equal passwords have different stamps, and a restored Secret is sent again. Other credentials may mean another server. */
+    private String stamp(KubernetesObject secret, String password) {
         return Hashing.sha256()
-                .hashString(secret.getMetadata().getUid() + password, StandardCharsets.UTF_8)
+                .hashString(
+                        secret.getMetadata().getUid()
+                                + managed.findSecretName(from.seen()).orElse("") + "/" + password,
+                        StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, STAMP_DIGITS);
     }

@@ -12,11 +12,13 @@ import java.util.Optional;
 /** The objects of one kind and one resource, by their names. It is polled under the class of their values, and equals any equal map. */
 public final class Listing extends ForwardingMap<String, Object> {
     private final NavigableMap<String, Object> objects;
-    private final long began;
+    private final long ended;
+    private final Optional<Map<String, String>> credentials;
 
-    Listing(Map<String, ?> objects, long began) {
+    Listing(Map<String, ?> objects, long ended, Optional<Map<String, String>> credentials) {
+        this.credentials = credentials;
         this.objects = ImmutableSortedMap.copyOf(objects);
-        this.began = began;
+        this.ended = ended;
     }
 
     /** Empty if the listing is unknown. */
@@ -25,8 +27,12 @@ public final class Listing extends ForwardingMap<String, Object> {
         return state.known().map(Listing.class::cast);
     }
 
-    long began() {
-        return began;
+    boolean wasMadeWith(Optional<Map<String, String>> others) {
+        return credentials.equals(others);
+    }
+
+    long ended() {
+        return ended;
     }
 
     @Override

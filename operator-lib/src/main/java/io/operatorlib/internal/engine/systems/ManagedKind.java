@@ -1,16 +1,15 @@
 package io.operatorlib.internal.engine.systems;
 
-import com.google.common.base.Throwables;
 import com.google.common.collect.Comparators;
 import io.operatorlib.ActionContext;
-import io.operatorlib.ActionRejectedException;
 import io.operatorlib.ExternalState;
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
-import io.operatorlib.external.RetryAfterException;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.observe.NeededSecret;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -18,13 +17,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Makes the calls for one kind of external objects of a running controller.
  *
  * <p><b>Guarantees.</b> Each call has waited for its turn, and a write has checked the leadership afterwards. No exception carries the
- * password of its call. A listing begins no earlier than the system's delay after the resource's last write, or after this process
+ * password or the credentials of its call. A listing begins no earlier than the system's delay after the resource's last write, or after this process
  * has first met the resource, since a former leader may just have written.
  */
 public final class ManagedKind<S, T, D> {
@@ -36,6 +36,7 @@ public final class ManagedKind<S, T, D> {
     private final ExternalClient<D> client;
     private final CallPacer pacer;
     private final Scheduler scheduler;
+    private final Function<ResourceKey, Optional<Meta>> current;
     private final Map<ResourceKey, Long> lastWrites = new ConcurrentHashMap<>();
     private final Map<ResourceKey, Integer> requestsOfListing = new ConcurrentHashMap<>();
 
@@ -45,7 +46,12 @@ public final class ManagedKind<S, T, D> {
         void call(ExternalClient<D> client, ExternalCall call) throws Exception;
     }
 
-    ManagedKind(DeclaredListing<S, T, D> listing, CallPacer pacer, Scheduler scheduler) {
+    ManagedKind(
+            DeclaredListing<S, T, D> listing,
+            CallPacer pacer,
+            Scheduler scheduler,
+            Function<ResourceKey, Optional<Meta>> current) {
+        this.current = current;
         this.system = listing.system();
         this.kind = listing.declared().kind();
         this.client = listing.declared().client();
@@ -88,17 +94,15 @@ public final class ManagedKind<S, T, D> {
     }
 
     Duration ageOf(Listing listing) {
-        return Duration.ofNanos(scheduler.nanoTime() - listing.began());
+        return Duration.ofNanos(scheduler.nanoTime() - listing.ended());
     }
 
     public Listing list(Observed<S, T> seen) throws Exception {
         RunningCall call = begin(seen, Optional.empty(), system::deadline);
-        long began = scheduler.nanoTime();
         try {
-            return new Listing(client.list(call), began);
-        } catch (RetryAfterException e) {
-            pacer.pause(e.pause());
-            throw e;
+            return new Listing(client.list(call), scheduler.nanoTime(), findCredentials(seen));
+        } catch (Exception e) {
+            throw call.fail(e);
         } finally {
             Integer before = requestsOfListing.put(seen.meta().key(), call.requests());
             pacer.countListings(call.requests() - Objects.requireNonNullElse(before, 0));
@@ -111,26 +115,37 @@ public final class ManagedKind<S, T, D> {
         try {
             write.call(client, call);
         } catch (Exception e) {
-            if (e instanceof RetryAfterException asked) {
-                pacer.pause(asked.pause());
-            }
-            throw password.isPresent() ? hide(password.get(), e) : e;
+            throw call.fail(e);
         } finally {
             lastWrites.put(seen.meta().key(), scheduler.nanoTime());
         }
     }
 
-    /** Many systems repeat the request in their error. */
-    private static Exception hide(String password, Exception e) {
-        if (Throwables.getCausalChain(e).stream()
-                .noneMatch(cause -> String.valueOf(cause.getMessage()).contains(password))) {
-            return e;
+    /** Many deletions take long, and the user may have reverted a typo meanwhile. */
+    void checkUnedited(Meta planned) {
+        if (current.apply(planned.key())
+                .filter(now -> now.uid().equals(planned.uid())
+                        && now.generation() == planned.generation()
+                        && now.labels().equals(planned.labels()))
+                .isEmpty()) {
+            throw new StaleObservationException("the resource has been edited");
         }
-        String reason = e instanceof ActionRejectedException rejected
-                ? rejected.reason()
-                : e.getClass().getSimpleName();
-        return new ActionRejectedException(
-                reason, String.valueOf(e.getMessage()).replace(password, "***"));
+    }
+
+    Optional<String> findSecretName(Observed<S, T> seen) {
+        return system.credentials().map(secret -> secret.apply(seen.resource()));
+    }
+
+    private Optional<Map<String, String>> findCredentials(Observed<S, T> seen) {
+        return findSecretName(seen)
+                .flatMap(name -> NeededSecret.find(seen, name))
+                .map(NeededSecret::values);
+    }
+
+    boolean hasNewCredentials(Observed<S, T> seen) {
+        return Listing.of(seen, kind)
+                .filter(listing -> !listing.wasMadeWith(findCredentials(seen)))
+                .isPresent();
     }
 
     private RunningCall begin(Observed<S, T> seen, Optional<String> password, Supplier<Duration> remaining)
@@ -140,8 +155,7 @@ public final class ManagedKind<S, T, D> {
             throw new IllegalArgumentException(
                     "the owner key for " + system.name() + " is empty, and could select the objects of others");
         }
-        Optional<NeededSecret> credentials = system.credentials()
-                .map(secret -> secret.apply(seen.resource()))
+        Optional<NeededSecret> credentials = findSecretName(seen)
                 .map(name -> NeededSecret.find(seen, name)
                         .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
         RunningCall.awaitTurn(pacer);

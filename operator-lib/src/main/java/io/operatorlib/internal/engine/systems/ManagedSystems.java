@@ -7,9 +7,12 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.external.ExternalKind;
+import io.operatorlib.internal.engine.attempt.MissingAnswers;
+import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,15 +23,25 @@ import java.util.stream.Stream;
 /** The kinds of external objects of one running controller. */
 public final class ManagedSystems<S, T> {
     private final Controller<S, T> controller;
+    private final List<String> cleanups;
     private final Map<Class<?>, ManagedKind<S, T, ?>> kinds = new LinkedHashMap<>();
 
-    /** @param pacers gives the operator's pacer for the name of a system */
-    public ManagedSystems(Controller<S, T> controller, Function<String, CallPacer> pacers, Scheduler scheduler) {
+    /**
+     * @param pacers gives the operator's pacer for the name of a system
+     * @param cleanups the finalizers of the ordinary cleanups that the operator has for the controller's kind
+     */
+    public ManagedSystems(
+            Controller<S, T> controller,
+            Function<String, CallPacer> pacers,
+            Scheduler scheduler,
+            Observer<S, T> observer,
+            List<String> cleanups) {
+        this.cleanups = cleanups;
         this.controller = controller;
         for (DeclaredListing<S, T, ?> listing : DeclaredListing.findAll(controller)) {
             kinds.put(
                     listing.declared().kind().type(),
-                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), scheduler));
+                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), scheduler, observer::meta));
         }
     }
 
@@ -39,7 +52,12 @@ public final class ManagedSystems<S, T> {
 
     /** Tells whether a listing is about to arrive. No plan is made before, or each write and each restart would change the conditions. */
     public boolean awaitListing(Observed<S, T> seen) {
-        return !kinds.isEmpty() && findNeeded(seen).anyMatch(kind -> kind.isAboutToBeListed(seen));
+        return !kinds.isEmpty() && kinds.values().stream().anyMatch(kind -> kind.isAboutToBeListed(seen));
+    }
+
+    /** Tells whether a listing may be of another server than the one that the credentials name now. */
+    public boolean haveNewCredentials(Observed<S, T> seen) {
+        return !kinds.isEmpty() && kinds.values().stream().anyMatch(kind -> kind.hasNewCredentials(seen));
     }
 
     /** The plan that the executor gets. */
@@ -55,7 +73,18 @@ public final class ManagedSystems<S, T> {
             // a cleanup that has found no database would skip its last backup
             return Plan.<T>withoutStatus().waitUntil(false, unknown.get());
         }
-        var expansion = new PlanExpansion<>(this::require, from, Suppliers.memoize(() -> findSecrets(seen)));
+        List<String> earlier =
+                cleanups.stream().filter(seen.meta().finalizers()::contains).toList();
+        if (seen.deleting() && !earlier.isEmpty() && Collections.disjoint(earlier, controller.finalizers())) {
+            return Plan.<T>withoutStatus()
+                    .waitUntil(false, "the cleanup " + earlier.get(0) + " of another controller has ended");
+        }
+        var answers = MissingAnswers.of(controller);
+        var expansion = new PlanExpansion<>(
+                this::require,
+                from,
+                Suppliers.memoize(() -> findSecrets(seen)),
+                answers.findFailed(seen).or(() -> answers.findPending(seen)));
         return new Plan<>(
                 unknown.isPresent() ? null : plan.status(),
                 expansion.expandAll(plan.steps()),
@@ -75,6 +104,7 @@ public final class ManagedSystems<S, T> {
 
     private ManagedKind<S, T, ?> require(ExternalKind<?> kind) {
         return find(kind.type())
+                .filter(declared -> declared.kind().toString().equals(kind.toString()))
                 .orElseThrow(() -> new IllegalArgumentException(
                         "no system of the controller has the kind " + kind + ": add ExternalSystem.kind(...)"));
     }

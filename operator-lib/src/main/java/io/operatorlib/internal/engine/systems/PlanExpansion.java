@@ -6,6 +6,7 @@ import io.operatorlib.ExternalAction;
 import io.operatorlib.Step;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.markers.ExternalApply;
 import io.operatorlib.internal.engine.markers.ExternalPrune;
 import io.operatorlib.internal.engine.markers.WaitUntil;
@@ -27,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> Successive applies of one kind → their writes → one wait, until a listing shows them all. So the number of
  * listings does not grow with the number of objects.
  *
- * <p><b>Guarantees.</b> Nothing is pruned without a listing, while the observation may lack objects, or while an earlier external
- * object or {@code waitUntil} is not done, even in an independent part.
+ * <p><b>Guarantees.</b> Nothing is pruned while any listing or poll is unknown, because the reconciler may have left objects out.
  */
 final class PlanExpansion<S, T> {
     private final Function<ExternalKind<?>, ManagedKind<S, T, ?>> kinds;
@@ -36,13 +36,15 @@ final class PlanExpansion<S, T> {
     private final Supplier<List<V1Secret>> secrets;
     private final Map<Class<?>, Map<String, ExternalApply>> wanted = new HashMap<>();
     private final Map<Class<?>, KindSteps<S, T, ?>> listed = new HashMap<>();
-    private Optional<String> firstWait = Optional.empty();
+    private final Optional<Failure> missingAnswer;
 
     /** @param secrets those in which passwords can be */
     PlanExpansion(
             Function<ExternalKind<?>, ManagedKind<S, T, ?>> kinds,
             Snapshot<S, T> from,
-            Supplier<List<V1Secret>> secrets) {
+            Supplier<List<V1Secret>> secrets,
+            Optional<Failure> missingAnswer) {
+        this.missingAnswer = missingAnswer;
         this.kinds = kinds;
         this.from = from;
         this.secrets = secrets;
@@ -89,8 +91,6 @@ final class PlanExpansion<S, T> {
                 }
             } else if (actionOf(step) instanceof ExternalPrune prune) {
                 findListed(prune.kind(), steps).ifPresent(found -> prune(prune.kind(), found, steps));
-            } else if (actionOf(step) instanceof WaitUntil wait && !wait.ready()) {
-                waitUntil(wait.what(), steps);
             } else {
                 steps.add(
                         step instanceof Step.Independent part
@@ -133,10 +133,9 @@ final class PlanExpansion<S, T> {
             steps.addAll(from.meta().deleting() ? List.of() : found.forgetPasswords(names));
             return;
         }
-        Optional<String> obstacle = firstWait.or(() -> from.gaps().all().stream()
+        Optional<String> obstacle = missingAnswer
                 .filter(any -> !from.meta().deleting())
-                .findFirst()
-                .map(gap -> "the observation is complete: " + gap));
+                .map(poll -> poll.step() + " has an answer: " + poll.message());
         if (obstacle.isEmpty()) {
             unwanted.forEach(name -> steps.add(found.delete(name)));
         }
@@ -151,8 +150,7 @@ final class PlanExpansion<S, T> {
                 .map(listing -> listed.computeIfAbsent(kind.type(), any -> new KindSteps<>(managed, from, listing)));
     }
 
-    private void waitUntil(String what, List<Step> steps) {
-        firstWait = firstWait.or(() -> Optional.of(what));
+    private static void waitUntil(String what, List<Step> steps) {
         steps.add(DeprecatedTypes.stepOf(new WaitUntil(false, what)));
     }
 

@@ -1,17 +1,28 @@
 package io.operatorlib.internal.engine.systems;
 
+import com.google.common.base.Throwables;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.RetryAfterException;
 import io.operatorlib.internal.engine.observe.NeededSecret;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One call of a client, whose first request has waited for its turn already. */
 final class RunningCall implements ExternalCall {
     static final String PAUSED = "the system has asked for a pause";
 
+    private static final String MISSING = "CredentialsMissing";
+
+    /** A shorter value, such as a flag, would be found in every message. */
+    private static final int SHORTEST_SECRET = 4;
+
+    private final List<String> secrets = new ArrayList<>();
     private final String owner;
     private final Optional<NeededSecret> credentials;
     private final Optional<String> password;
@@ -31,6 +42,7 @@ final class RunningCall implements ExternalCall {
         this.password = password;
         this.pacer = pacer;
         this.remaining = remaining;
+        password.ifPresent(secrets::add);
     }
 
     @Override
@@ -41,13 +53,39 @@ final class RunningCall implements ExternalCall {
     @Override
     public String credential(String key) {
         NeededSecret secret = credentials.orElseThrow(
-                () -> new IllegalStateException("the system has no Secret: add ExternalSystem.credentials(...)"));
-        return secret.read(key)
+                () -> refuse("the resource has no Secret with credentials: see ExternalSystem.credentials"));
+        String value = secret.read(key)
                 .orElseThrow(() -> refuse("the Secret " + secret.name() + " has no key " + key + ": add it"));
+        if (value.length() >= SHORTEST_SECRET) {
+            secrets.add(value);
+        }
+        return value;
+    }
+
+    /** Takes note of what the client has thrown, and returns it without secrets: many systems repeat the request in their error. */
+    Exception fail(Exception e) {
+        if (e instanceof RetryAfterException asked) {
+            pacer.pause(asked.pause());
+        }
+        String reason = e instanceof ActionRejectedException rejected
+                ? rejected.reason()
+                : e.getClass().getSimpleName();
+        boolean reveals = Throwables.getCausalChain(e).stream()
+                .flatMap(cause -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))
+                .anyMatch(cause -> secrets.stream().anyMatch(String.valueOf(cause.getMessage())::contains));
+        if (!reveals || reason.equals(MISSING)) {
+            return e;
+        }
+        String message = String.valueOf(e.getMessage());
+        secrets.sort(Comparator.comparing(String::length).reversed()); // one may contain another
+        for (String secret : secrets) {
+            message = message.replace(secret, "***");
+        }
+        return new ActionRejectedException(reason, message);
     }
 
     static ActionRejectedException refuse(String message) {
-        return new ActionRejectedException("CredentialsMissing", message);
+        return new ActionRejectedException(MISSING, message);
     }
 
     @Override

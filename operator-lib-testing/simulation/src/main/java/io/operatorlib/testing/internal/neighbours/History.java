@@ -1,6 +1,8 @@
 package io.operatorlib.testing.internal.neighbours;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.engine.credentials.SecretNeeds;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
@@ -165,14 +167,20 @@ final class History {
         }
         if (change.byOperator()) {
             boolean reconciled = change.request().subresource().equals("status")
-                    || (before != null
-                            && !Json.list(before, "metadata", "finalizers")
-                                    .equals(Json.list(after, "metadata", "finalizers")));
+                    || (before != null && !listCleanups(before).equals(listCleanups(after)));
             Stream.concat(reconciled ? Stream.of(uid) : Stream.empty(), owners(after))
                     .filter(other -> !madeByOperator.contains(other) && !descendants.contains(other))
                     .flatMap(other -> find(other).stream())
                     .forEach(resources::add);
         }
+    }
+
+    /** A Secret that is only held for the cleanup of its readers is no resource. */
+    private static List<String> listCleanups(JsonObject object) {
+        return Json.list(object, "metadata", "finalizers").stream()
+                .map(JsonElement::getAsString)
+                .filter(name -> !name.startsWith(SecretNeeds.FINALIZER_PREFIX))
+                .toList();
     }
 
     static Stream<String> owners(JsonObject object) {

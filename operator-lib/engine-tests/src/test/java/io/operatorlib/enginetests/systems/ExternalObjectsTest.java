@@ -317,6 +317,16 @@ class ExternalObjectsTest {
         assertThat(broker.queues.objects()).containsKey("in");
     }
 
+    @Test
+    void aPlanThatReportsNothingElseEndsReconciled() {
+        broker.reconciler = seen -> Plan.<Status>withoutStatus().apply(QUEUE, "in", new Queue(1));
+        broker.start();
+
+        broker.declare("a", 1);
+
+        assertThat(broker.status("a")).contains("the last plan was carried out");
+    }
+
     private String readPassword() {
         return new String(
                 broker.cluster

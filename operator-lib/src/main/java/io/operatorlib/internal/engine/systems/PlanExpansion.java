@@ -52,7 +52,11 @@ final class PlanExpansion<S, T> {
 
     List<Step> expandAll(List<Step> steps) {
         collectWanted(steps);
-        return expand(steps, new HashSet<>());
+        List<Step> expanded = expand(steps, new HashSet<>());
+        // a plan without steps would leave the last condition Reconciled as it is
+        return expanded.isEmpty() && !steps.isEmpty()
+                ? List.of(DeprecatedTypes.stepOf(new WaitUntil(true, "the external objects are as wanted")))
+                : expanded;
     }
 
     private void collectWanted(List<Step> steps) {

@@ -113,12 +113,20 @@ final class Trial {
                     cluster,
                     pod -> Readiness.fails(pod)
                             || Situation.TYPO.equals(pod.getContainers().get(0).getImage()));
-            return new Trial(
-                            sim,
-                            sim.scheduler(),
-                            server.apply(cluster.server().as(Caller.ADMIN)),
-                            new Situation(program, "sim"))
-                    .play(awaitsRetries, beforeDeletion);
+            var trial = new Trial(
+                    sim,
+                    sim.scheduler(),
+                    server.apply(cluster.server().as(Caller.ADMIN)),
+                    new Situation(program, "sim"));
+            cluster.server().observe(request -> {
+                // a pod can succeed and be deleted between two looks
+                if (program.tracksContents()
+                        && request.resource().equals("pods")
+                        && request.subresource().equals("status")) {
+                    trial.cluster.noteSuccesses();
+                }
+            });
+            return trial.play(awaitsRetries, beforeDeletion);
         }
     }
 

@@ -1,11 +1,14 @@
 package io.operatorlib.etcd;
 
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.continuous.Uploaders;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
@@ -30,7 +33,9 @@ public final class AllVersions {
                 .defaults(Defaults.V0_4)
                 .controller(Controllers.clusters(etcd, image, /* readsNodes= */ false, Optional.of(uploaders)))
                 .controller(Controllers.backups(image, uploaders))
-                .controller(Controllers.restores(image));
+                .controller(Controllers.restores(image))
+                .options(ControllerOptions.of(ClusterSpec.KIND).expectsFailedPolls())
+                .options(ControllerOptions.of(BackupSpec.KIND).expectsFailedPolls());
         for (var crd : CRDS) {
             operator = operator.crd(crd);
         }

@@ -1,5 +1,6 @@
 package io.operatorlib.postgres;
 
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.conversion.ConversionReviews;
@@ -26,7 +27,8 @@ public final class Operators {
         return Operator.named("postgres-operator")
                 .defaults(Defaults.V0_4)
                 .crd(PostgresCluster.CRD.convertedBy(ConversionWebhook.url("https://webhook.invalid/convert")))
-                .controller(PostgresOperator.controller(poller(instances)));
+                .controller(PostgresOperator.controller(poller(instances)))
+                .options(ControllerOptions.of(PostgresCluster.WHOLE).expectsFailedPolls());
     }
 
     /** The conversion webhook. */

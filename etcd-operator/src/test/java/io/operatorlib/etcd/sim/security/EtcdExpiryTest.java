@@ -9,6 +9,7 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -121,7 +122,9 @@ class EtcdExpiryTest {
                             etcd -> Operator.named("etcd-operator")
                                     .defaults(Defaults.V0_4)
                                     .crd(CustomResources.CLUSTERS_TODAY)
-                                    .controller(Controllers.clusters(etcd).reconcile(this::plan)))
+                                    .controller(Controllers.clusters(etcd).reconcile(this::plan))
+                                    .options(ControllerOptions.of(ClusterSpec.KIND)
+                                            .expectsFailedPolls()))
                     .withBudgets();
             cluster.kubernetes().server().observe(request -> {
                 if (request.changed() && request.resource().equals("secrets")) {

@@ -10,6 +10,7 @@ import io.operatorlib.ExternalStateSource;
 import io.operatorlib.FactSource;
 import io.operatorlib.Observed;
 import io.operatorlib.Permission;
+import io.operatorlib.Reconciler;
 import io.operatorlib.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,6 +97,47 @@ public final class DeprecatedTypes {
                 stored.family(),
                 stored.deadline(),
                 (act, seen, permission) -> handler.handle(wrapped(act), seen, contextOf(permission)));
+    }
+
+    /** A controller with a handler before all others, a further finalizer, and the functions that include its cleanup. */
+    public static <A extends ExternalAction, S, T> Controller<S, T> withFirstHandler(
+            Controller<S, T> controller,
+            Class<A> family,
+            Duration deadline,
+            ActionHandler<A, S, T> handler,
+            String finalizer,
+            Reconciler<S, T> functions) {
+        var handlers = new ArrayList<>(controller.performers());
+        handlers.add(0, storedHandler(family, deadline, handler));
+        var finalizers = new ArrayList<>(controller.finalizers());
+        finalizers.add(finalizer);
+        return new Controller<>(
+                controller.kind(),
+                controller.owned(),
+                controller.watched(),
+                controller.observations(),
+                handlers,
+                finalizers,
+                controller.gauges(),
+                controller.workers(),
+                controller.deadline(),
+                functions);
+    }
+
+    /** A controller that watches other objects. Its constructor takes deprecated types. */
+    public static <S, T> Controller<S, T> withWatched(
+            Controller<S, T> controller, List<Controller.Watched<S, T, ?, ?>> watched) {
+        return new Controller<>(
+                controller.kind(),
+                controller.owned(),
+                watched,
+                controller.observations(),
+                controller.performers(),
+                controller.finalizers(),
+                controller.gauges(),
+                controller.workers(),
+                controller.deadline(),
+                controller.reconciler());
     }
 
     /** A source in the form that a controller stores. */

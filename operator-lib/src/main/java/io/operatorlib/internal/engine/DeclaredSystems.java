@@ -16,12 +16,10 @@ import io.operatorlib.internal.engine.systems.Listing;
 import io.operatorlib.internal.engine.systems.SystemSettings;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Declares an external system on a controller, as polls, a handler and a cleanup. */
 public final class DeclaredSystems {
@@ -65,24 +63,15 @@ public final class DeclaredSystems {
         Duration longest = DeclaredListing.findAll(controller).stream()
                 .map(listing -> deadlineOf(listing.system()))
                 .reduce(Duration.ZERO, Comparators::max);
-        var handlers = new ArrayList<Controller.Performance<?, S, T>>();
-        // the first handler counts, and a later one may accept every action
-        handlers.add(DeprecatedTypes.storedHandler(
-                ExternalWrite.class, longest.multipliedBy(2), (write, seen, context) -> write.run(context)));
-        handlers.addAll(controller.performers());
         var cleanup = new DeclaredCleanup<S, T>(
                 system.name(), seen -> needsFinalizer(system, seen), seen -> cleanUp(system, seen), /* last= */ true);
-        return new Controller<>(
-                controller.kind(),
-                controller.owned(),
-                controller.watched(),
-                controller.observations(),
-                handlers,
-                Stream.concat(controller.finalizers().stream(), Stream.of(system.name()))
-                        .toList(),
-                controller.gauges(),
-                controller.workers(),
-                controller.deadline(),
+        // a later handler may accept every action
+        return DeprecatedTypes.withFirstHandler(
+                controller,
+                ExternalWrite.class,
+                longest.multipliedBy(2),
+                (write, seen, context) -> write.run(context),
+                system.name(),
                 DeclaredFunctions.of(controller).withCleanup(cleanup));
     }
 

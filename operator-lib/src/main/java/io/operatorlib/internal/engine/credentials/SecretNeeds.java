@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.credentials;
 import io.operatorlib.Controller;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.observe.NamedObjects;
 import io.operatorlib.internal.engine.observe.NeededSecret;
 import io.operatorlib.internal.kube.KindRef;
@@ -68,17 +69,7 @@ public record SecretNeeds<S, T>(List<Need<S, T>> all) implements Function<Resour
         needs.add(need);
         var others = new ArrayList<>(controller.watched());
         others.removeIf(watched -> unpack(watched).isPresent());
-        return new Controller<>(
-                        controller.kind(),
-                        controller.owned(),
-                        others,
-                        controller.observations(),
-                        controller.performers(),
-                        controller.finalizers(),
-                        controller.gauges(),
-                        controller.workers(),
-                        controller.deadline(),
-                        controller.reconciler())
+        return DeprecatedTypes.withWatched(controller, others)
                 .references(NeededSecret.SELECTION, new SecretNeeds<>(List.copyOf(needs)));
     }
 

@@ -66,6 +66,7 @@ class OperatorProcessIT {
                     .crd(Crd.hub(World.GREETING))
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)
+                            .polls(String.class, Duration.ofHours(1), seen -> "up")
                             .reconcile(seen -> {
                                 if ("throw".equals(seen.spec().text())) {
                                     throw new IllegalStateException("as it was asked to");

@@ -57,7 +57,10 @@ final class Rotations {
         return objects.targets().namedBy(generating, from.meta()).toList();
     }
 
-    /** Tells whether a rotation is refused, because a user has supplied the Secret. The next values of the plan would record it. */
+    /**
+     * Tells whether a rotation is refused, because a user has supplied the Secret and the next values of the plan would record it as done.
+     * A rotation without such values, as one by age, only warns: its user would have no request to withdraw.
+     */
     boolean refuseIfSupplied(Step deletion) {
         Step.Target secret = StepTargets.observed(deletion).orElseThrow();
         boolean supplied = new SuppliedSecrets(objects, objects.writer())
@@ -70,7 +73,7 @@ final class Rotations {
                     .filter(isNewValue)
                     .forEach(refusedRequests::add);
         }
-        return supplied;
+        return supplied && !refusedRequests.isEmpty();
     }
 
     /** Tells whether a step would remember a refused rotation as done. */

@@ -24,7 +24,8 @@ class RealServerContractIT extends KubeApiContract {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        server = new KubeApiServerProcess(Programs.kubernetes());
+        // With its identity, the server renews a Lease every ten seconds. That changes the version of every list.
+        server = new KubeApiServerProcess(Programs.kubernetes(), "--feature-gates=APIServerIdentity=false");
     }
 
     @AfterAll

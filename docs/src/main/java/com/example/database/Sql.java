@@ -31,8 +31,9 @@ record Sql(Connection connection) implements AutoCloseable {
         String url = call.credential("url");
         // the driver's parameters can load classes and read the operator's files
         if (!url.matches("jdbc:postgresql://[^?]+(\\?sslmode=[a-z-]+)?")) {
-            throw new SQLException(
-                    "the url must look like jdbc:postgresql://HOST:PORT/postgres, with no parameter but sslmode");
+            throw new SQLException("the url in the Secret "
+                    + call.spec(DatabaseOperator.DatabaseSpec.class).server()
+                    + " must look like jdbc:postgresql://HOST:PORT/postgres, with no parameter but sslmode");
         }
         String seconds = Long.toString(Math.max(1, call.beginRequest().toSeconds()));
         var settings = new Properties();

@@ -8,6 +8,12 @@ public interface ExternalCall {
     String owner();
 
     /**
+     * The spec of the resource, for a setting such as the region. If users can edit that setting, the objects stay behind in the former
+     * place: forbid the edit with a {@link io.operatorlib.crd.Rule}.
+     */
+    <S> S spec(Class<S> type);
+
+    /**
      * A value of the Secret that {@link ExternalSystem#credentials} names, without a line break at its end.
      *
      * @throws RuntimeException if the Secret lacks the key. Do not catch it: its message is for the user

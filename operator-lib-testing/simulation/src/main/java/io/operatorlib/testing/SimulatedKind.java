@@ -141,6 +141,11 @@ public final class SimulatedKind<D> {
         }
 
         @Override
+        public <S> S spec(Class<S> type) {
+            return call.spec(type);
+        }
+
+        @Override
         public String credential(String key) {
             return call.credential(key);
         }

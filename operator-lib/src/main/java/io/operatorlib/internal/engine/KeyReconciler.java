@@ -296,7 +296,7 @@ final class KeyReconciler<S, T> {
         @Nullable Plan<T> plan;
         try {
             plan = function.reconcile(from.seen());
-            plan = plan == null ? null : state.systems.expand(plan, from);
+            plan = plan == null || executor.skipsCleanup(function) ? plan : state.systems.expand(plan, from);
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             if (from.findFailedRead().isEmpty()) {
                 scheduler.caught("the reconciler of " + from.seen().kind().kind() + " " + attempt.key(), e);

@@ -22,6 +22,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InMemoryObjects;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.SimPorts;
 import io.operatorlib.testing.SimulatedKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** A simulated cluster with an operator that keeps a user and some queues in a message broker for each Tenant. */
@@ -61,6 +63,7 @@ final class Broker implements AutoCloseable {
     BiConsumer<String, ExternalCall> fault = (what, call) -> {};
 
     UnaryOperator<Operator> extension = operator -> operator;
+    Predicate<Spec> hangs = spec -> false;
     Duration lag = Duration.ZERO;
     Reconciler<Spec, Status> reconciler = Broker::planAll;
 
@@ -77,8 +80,8 @@ final class Broker implements AutoCloseable {
         cluster.operator(ports -> {
             var system = ExternalSystem.of(TENANT, "example.com/broker", meta -> "east/" + meta.key())
                     .credentials(tenant -> tenant.spec().secret())
-                    .kind(USER, observe(simulatedUsers.client(ports)))
-                    .kind(QUEUE, observe(simulatedQueues.client(ports)));
+                    .kind(USER, observe(ports, simulatedUsers.client(ports)))
+                    .kind(QUEUE, observe(ports, simulatedQueues.client(ports)));
             extension
                     .apply(Operator.named("tenants").defaults(Defaults.V0_4))
                     .crd(Crd.hub(TENANT))
@@ -92,13 +95,17 @@ final class Broker implements AutoCloseable {
     }
 
     @SuppressWarnings("unchecked") // a proxy of the same interface
-    private <D> ExternalClient<D> observe(ExternalClient<D> client) {
+    private <D> ExternalClient<D> observe(SimPorts ports, ExternalClient<D> client) {
         return Reflection.newProxy(ExternalClient.class, (proxy, method, arguments) -> {
             var call = (ExternalCall) arguments[0];
             String what = method.getName() + " " + (arguments.length > 1 ? arguments[1] : call.owner());
             assertThat(call.credential("token")).isEqualTo("t0ken");
             calls.add(new Call(sim.elapsed(), what));
             fault.accept(what, call);
+            if (hangs.test(call.spec(Spec.class))) {
+                ports.scheduler().sleep(Duration.ofSeconds(20));
+                throw new IOException("timeout");
+            }
             try {
                 return method.invoke(client, arguments);
             } catch (InvocationTargetException e) {

@@ -88,4 +88,23 @@ class CallLimitTest {
         assertThat(broker.queues.objects()).containsEntry("in", new Queue(2));
         assertThat(broker.isReady("a") && broker.isReady("b")).isTrue();
     }
+
+    @Test
+    void aServerThatHangsDoesNotDelayTheResourcesOfAnother() {
+        List<String> names = IntStream.range(0, 20).mapToObj(i -> "t" + i).toList();
+        broker.reconciler = Broker::planQueues;
+        broker.hangs = spec -> spec.secret().equals("west");
+        broker.start();
+        broker.createSecret("west");
+        names.forEach(name -> broker.cluster.create(TENANT, name, new Spec("west", List.of(name), 1)));
+        broker.settle();
+
+        broker.cluster.create(TENANT, "a", new Spec("admin", List.of("in"), 1));
+        broker.sim.pass(Duration.ofSeconds(5));
+        assertThat(broker.isReady("a")).isTrue();
+
+        broker.hangs = spec -> false;
+        broker.settle();
+        assertThat(names).allMatch(broker::isReady);
+    }
 }

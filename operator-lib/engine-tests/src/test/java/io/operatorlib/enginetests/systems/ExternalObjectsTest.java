@@ -6,6 +6,7 @@ import static io.operatorlib.enginetests.systems.Broker.TENANTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
@@ -18,6 +19,7 @@ import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
 import io.operatorlib.external.ExternalSystem;
+import io.operatorlib.internal.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -335,5 +337,56 @@ class ExternalObjectsTest {
                         .getData()
                         .get("password"),
                 StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aRefusedDeletionInACleanupNamesTheWayOut() {
+        broker.start();
+        broker.declare("a", 1, "in");
+        broker.failCalls("delete");
+
+        broker.delete("a");
+
+        assertThat(broker.status("a")).contains("503", "remove the finalizer example.com/broker");
+    }
+
+    @Test
+    void aChildIsRepairedAlthoughACreationKeepsFailing() {
+        broker.reconciler = seen -> Plan.<Status>withoutStatus()
+                .apply(new V1Secret().metadata(seen.childMeta("config")))
+                .and(Broker.planQueues(seen));
+        broker.failCalls("create");
+        broker.start();
+        broker.declare("a", 1, "in");
+        broker.sim.pass(Duration.ofMinutes(30));
+        broker.calls.clear();
+        broker.sim.eventually(
+                Duration.ofHours(1),
+                "the creation is retried",
+                () -> !broker.writes().isEmpty());
+        broker.sim.pass(Duration.ofSeconds(1));
+
+        broker.cluster.delete(V1Secret.class, "a-config");
+        broker.sim.pass(Duration.ofSeconds(15));
+
+        assertThat(broker.cluster.get(V1Secret.class, "a-config")).isPresent();
+    }
+
+    @Test
+    void anExportThatWasNeverReconciledCanBeDeletedWithoutItsCredentials() {
+        broker.reconciler = seen -> Broker.planQueues(seen).remember("seeded", "yes");
+        broker.start();
+        broker.declare("a", 1, "in");
+        JsonObject export = broker.cluster.get(TENANTS + "a").orElseThrow();
+        Json.object(export, "metadata").keySet().retainAll(List.of("name", "annotations", "finalizers"));
+        broker.delete("a");
+        broker.cluster.delete(V1Secret.class, "admin");
+        broker.cluster.create(TENANTS.replaceFirst("/$", ""), export.toString());
+        broker.settle();
+        assertThat(broker.status("a")).contains("Recreated");
+
+        broker.delete("a");
+
+        assertThat(broker.exists("a")).isFalse();
     }
 }

@@ -162,11 +162,14 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         gate.open();
     }
 
-    /** Repeats the failed polls of a resource, because an object that it owns or watches has changed. */
+    /** Repeats the failed polls of a resource, and hastens the listings that its next plan needs, because an object that it owns or watches has changed. */
     public void objectChanged(ResourceKey key) {
         if (!observations.isEmpty()) {
             long now = scheduler.nanoTime();
             allSlots(key).forEach(slot -> table.retryIfFailed(slot, now));
+            allSlots(key)
+                    .filter(slot -> systems.find(slot.type()).isPresent())
+                    .forEach(slot -> table.hastenAfterAction(slot, now));
             gate.open();
         }
     }

@@ -42,6 +42,9 @@ final class ExternalStateTable {
     /** Polls spend most of their time waiting for a reply: this many keep the state of hundreds of resources fresh. */
     static final int PARALLEL = 8;
 
+    /** Retries of failed polls leave the other places free, because a server that is down often fails only by a timeout. */
+    private static final int PARALLEL_RETRIES = PARALLEL / 2;
+
     /** Each hanging poll holds a thread forever. */
     static final int STUCK = 32;
 
@@ -53,6 +56,7 @@ final class ExternalStateTable {
 
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
+    private final Set<Slot> dueRetries = new LinkedHashSet<>();
     private final Set<Poll> inFlight = new LinkedHashSet<>();
     private final Optional<Backoff> retries;
     private final BiConsumer<Slot, Polled> listener;
@@ -74,6 +78,7 @@ final class ExternalStateTable {
         private final long began;
         private final long deadline;
         private boolean overdue;
+        private boolean retry;
         private boolean inputChanged;
         private volatile @Nullable Long spec;
         private volatile Scheduler.@Nullable Task task;
@@ -150,6 +155,7 @@ final class ExternalStateTable {
     synchronized void forget(Slot slot) {
         entries.remove(slot);
         due.remove(slot);
+        dueRetries.remove(slot);
     }
 
     /** The state for a resource whose spec has this fingerprint. */
@@ -177,6 +183,7 @@ final class ExternalStateTable {
             }
             entry.shown = AFTER_ACTION;
             due.remove(slot);
+            dueRetries.remove(slot);
         }
     }
 
@@ -299,6 +306,14 @@ final class ExternalStateTable {
         }
     }
 
+    /** As {@link #inputChanged}, if the poll after an action waits for its backoff. */
+    synchronized void hastenAfterAction(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry != null && entry.poll == null && entry.ineffectiveActions > 1 && entry.shown.equals(AFTER_ACTION)) {
+            inputChanged(slot, now);
+        }
+    }
+
     /** Ends a poll that has not called its source. The next one begins at {@link #resume}, or else at that time. */
     synchronized void postpone(Poll poll, long until) {
         var entry = finish(poll);
@@ -348,9 +363,12 @@ final class ExternalStateTable {
         if (inFlight.size() >= PARALLEL || stuck >= STUCK) {
             return Optional.empty();
         }
-        return due.poll(now).map(slot -> {
+        return takeNext(now).map(slot -> {
+            due.remove(slot);
+            dueRetries.remove(slot);
             var entry = Objects.requireNonNull(entries.get(slot), "a slot that is due is tracked");
             var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos());
+            poll.retry = isRetry(slot);
             entry.poll = poll;
             entry.reports |= entry.refreshReports;
             entry.refreshReports = false;
@@ -359,6 +377,22 @@ final class ExternalStateTable {
             inFlight.add(poll);
             return poll;
         });
+    }
+
+    private Optional<Slot> takeNext(long now) {
+        boolean mayRetry = inFlight.stream().filter(poll -> poll.retry).count() < PARALLEL_RETRIES;
+        Optional<Slot> next =
+                dueRetries.stream().findFirst().filter(any -> mayRetry).or(() -> due.poll(now));
+        while (!mayRetry && next.filter(this::isRetry).isPresent()) {
+            dueRetries.add(next.orElseThrow());
+            next = due.poll(now);
+        }
+        return next;
+    }
+
+    private boolean isRetry(Slot slot) {
+        var entry = entries.get(slot);
+        return retries.isPresent() && entry != null && entry.failures > 0 && entry.editedAt == null;
     }
 
     /** What a poll means for the reconciler. */

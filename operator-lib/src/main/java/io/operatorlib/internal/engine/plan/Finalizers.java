@@ -92,10 +92,12 @@ public final class Finalizers<S, T> {
                 .orElse("");
     }
 
-    /** The failure of a step, with the way out if it blocks a deletion and no retry can help. */
+    /** The failure of a step, with the way out if it blocks a deletion and no retry may help, as for a bucket that is not empty. */
     Failure explain(Meta resource, String step, Exception why) {
         Failure failure = Failure.of(step, why);
-        if (why instanceof StepRefusedException own && !own.heldBack()) {
+        if (why instanceof StepRefusedException own
+                ? !own.heldBack()
+                : findDue(resource).filter(DeclaredCleanup::last).isPresent()) {
             return new Failure(step, failure.reason(), failure.message() + describeWayOut(resource));
         }
         String names = held(resource).collect(Collectors.joining(", "));

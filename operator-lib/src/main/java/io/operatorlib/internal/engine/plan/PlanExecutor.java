@@ -49,6 +49,7 @@ public final class PlanExecutor<S, T> {
     private static final Duration POLL = Duration.ofSeconds(15);
 
     private final Reconciler<S, T> reconciler;
+    private final Reconciler<S, T> skippedCleanup = seen -> Plan.withoutStatus();
     private final PlanRun.Services<S, T> services;
     private final Optional<Function<PlanRun<S, T>, PlanRules>> inference;
     private final Map<ResourceKey, Unrecorded> unrecorded = new ConcurrentHashMap<>();
@@ -112,9 +113,14 @@ public final class PlanExecutor<S, T> {
         inherited.warnOfCopy();
         if (inference.isEmpty()
                 && !inherited.settle(keptKeys, () -> services.pruner().hasStrays(from.key()))) {
-            return Optional.of(seen -> Plan.withoutStatus());
+            return Optional.of(skippedCleanup);
         }
         return function;
+    }
+
+    /** Tells whether the chosen function only lets a copied resource go, and so needs no external system. */
+    public boolean skipsCleanup(Reconciler<S, T> chosen) {
+        return chosen.equals(skippedCleanup);
     }
 
     /** Carries out a plan; the result says how far it came. */

@@ -159,7 +159,7 @@ public final class ManagedKind<S, T, D> {
                 .map(name -> NeededSecret.find(seen, name)
                         .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
         RunningCall.awaitTurn(pacer);
-        return new RunningCall(owner, credentials, password, pacer, remaining);
+        return new RunningCall(owner, seen.spec(), credentials, password, pacer, remaining);
     }
 
     void forget(ResourceKey resource) {

@@ -24,6 +24,7 @@ final class RunningCall implements ExternalCall {
 
     private final List<String> secrets = new ArrayList<>();
     private final String owner;
+    private final Object spec;
     private final Optional<NeededSecret> credentials;
     private final Optional<String> password;
     private final CallPacer pacer;
@@ -33,11 +34,13 @@ final class RunningCall implements ExternalCall {
     /** @param remaining throws if no request may begin */
     RunningCall(
             String owner,
+            Object spec,
             Optional<NeededSecret> credentials,
             Optional<String> password,
             CallPacer pacer,
             Supplier<Duration> remaining) {
         this.owner = owner;
+        this.spec = spec;
         this.credentials = credentials;
         this.password = password;
         this.pacer = pacer;
@@ -48,6 +51,11 @@ final class RunningCall implements ExternalCall {
     @Override
     public String owner() {
         return owner;
+    }
+
+    @Override
+    public <S> S spec(Class<S> type) {
+        return type.cast(spec);
     }
 
     @Override

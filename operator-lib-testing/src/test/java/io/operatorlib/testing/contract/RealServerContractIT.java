@@ -25,7 +25,9 @@ class RealServerContractIT extends KubeApiContract {
     @BeforeAll
     static void start() throws IOException, InterruptedException {
         // With its identity, the server renews a Lease every ten seconds. That changes the version of every list.
-        server = new KubeApiServerProcess(Programs.kubernetes(), "--feature-gates=APIServerIdentity=false");
+        server = new KubeApiServerProcess(
+                Programs.kubernetes(),
+                "--feature-gates=APIServerIdentity=false,UnknownVersionInteroperabilityProxy=false");
     }
 
     @AfterAll

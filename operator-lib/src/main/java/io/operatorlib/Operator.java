@@ -403,12 +403,10 @@ public final class Operator {
      * @param atMost how long to wait until all resources and all external state are known
      */
     public String dryRun(OperatorEnvironment environment, Duration atMost) throws InterruptedException {
-        var conversions = parts.conversion().map(ConversionServer::conversions).orElse(List.of());
         return new DryRun(
                         name(),
                         parts.controllers(),
-                        parts.crds(),
-                        conversions,
+                        parts.registration(crd -> crd),
                         asInstalled().engineSettingsInPod(),
                         environment)
                 .run(atMost);

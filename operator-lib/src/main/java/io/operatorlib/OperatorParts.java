@@ -2,6 +2,7 @@ package io.operatorlib;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
@@ -10,16 +11,15 @@ import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RbacManifests;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.CrdRegistration;
 import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.ElectedEngine;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.dryrun.Training;
 import io.operatorlib.internal.engine.shard.ShardSettings;
-import io.operatorlib.internal.engine.versions.MigrationScope;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.install.OperatorDefinition;
 import io.operatorlib.internal.json.Json;
@@ -253,25 +253,28 @@ abstract class OperatorParts {
                 .ifPresent(problem -> Loggers.get(Operator.class)
                         .warn("the rules are overridden operator={} problem=\"{}\"", name(), problem));
         metrics().forEach(binder -> binder.bindTo(environment.meterRegistry()));
-        var scope = new MigrationScope(
-                controllers(),
-                settings.namespaces(),
-                settings.namespaceLabels(),
-                conversion().map(ConversionServer::conversions).orElse(List.of()));
-        var defaulted = admission().stream()
-                .filter(webhook -> webhook.defaulter().isPresent())
-                .<Kind<?, ?>>map(AdmissionWebhook::kind)
-                .toList();
         Supplier<Engine> engines = () -> new Engine(
                 name(),
                 Training.skipActionsIfTraining(controllers()),
                 settings,
-                new CrdRegistration(crds(), name(), policy(), preparation, scope, defaulted),
+                registration(preparation),
                 environment);
         ShardSettings shard = settings.shard();
         return by == null
                 ? engines.get().lead(Leadership.uncontested()).start()
                 : new ElectedEngine(shard == null ? by : shard.election(), settings.scope(), engines, environment);
+    }
+
+    CrdRegistration registration(CrdRegistration.Preparation preparation) {
+        var defaulted = admission().stream()
+                .filter(webhook -> webhook.defaulter().isPresent())
+                .<Kind<?, ?>>map(AdmissionWebhook::kind)
+                .toList();
+        return new CrdRegistration(crds(), name(), policy(), preparation, conversions(), defaulted);
+    }
+
+    private List<Conversion<?, ?>> conversions() {
+        return conversion().map(ConversionServer::conversions).orElse(List.of());
     }
 
     EngineSettings engineSettingsInPod() {

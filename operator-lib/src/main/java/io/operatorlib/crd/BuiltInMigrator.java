@@ -2,6 +2,7 @@ package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdManifest;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,12 +20,9 @@ final class BuiltInMigrator {
      * patch takes the field from the migrator, so each failure is repaired once.
      */
     static Optional<JsonObject> findRepair(JsonObject crd) {
-        List<String> versions = Json.objects(crd, "spec", "versions").stream()
-                .map(version -> Json.text(version, "name"))
-                .toList();
-        if (!hasFailed(crd)
-                || !managesStoredVersions(crd)
-                || Json.list(crd, "status", "storedVersions").size() == versions.size()) {
+        var manifest = new CrdManifest(crd);
+        List<String> versions = manifest.versions();
+        if (!hasFailed(crd) || !managesStoredVersions(crd) || manifest.stored().size() == versions.size()) {
             return Optional.empty();
         }
         var meta = new JsonObject();

@@ -11,6 +11,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
@@ -20,9 +21,6 @@ import java.util.Optional;
 
 /** Reads, writes and watches CRDs. */
 final class CrdClient {
-    static final KindRef CRDS =
-            new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
-
     private static final KindRef REVIEWS =
             new KindRef("authorization.k8s.io", "v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews", false);
 
@@ -49,7 +47,7 @@ final class CrdClient {
     }
 
     Optional<LiveCrd> find(Crd crd) {
-        return client.find(CRDS, new ResourceKey("", crd.name())).map(LiveCrd::new);
+        return client.find(CrdManifest.KIND, new ResourceKey("", crd.name())).map(LiveCrd::new);
     }
 
     /** Creates the CRD. Fails with a conflict if it exists. */
@@ -66,27 +64,28 @@ final class CrdClient {
     /** Stops serving the other versions. Fails with a conflict if the CRD has changed since it was read. */
     LiveCrd serveOnlyStoredVersion(LiveCrd read) {
         var versions = new JsonArray();
-        read.versions()
+        read.manifest()
+                .entries()
                 .forEach(version ->
                         versions.add(Json.with(version, "served", new JsonPrimitive(Json.flag(version, "storage")))));
         var patch = new JsonObject();
         patch.add(
                 "metadata", Json.with(new JsonObject(), "resourceVersion", new JsonPrimitive(read.resourceVersion())));
         patch.add("spec", Json.with(new JsonObject(), "versions", versions));
-        return new LiveCrd(client.mergePatch(CRDS, Json.key(read.json()), patch, fieldManager));
+        return new LiveCrd(client.mergePatch(CrdManifest.KIND, Json.key(read.json()), patch, fieldManager));
     }
 
     private LiveCrd apply(Crd crd, String resourceVersion) {
         JsonObject tree = crd.tree();
         Json.object(tree, "metadata").addProperty("resourceVersion", resourceVersion);
-        return new LiveCrd(client.apply(CRDS, new ResourceKey("", crd.name()), tree, fieldManager, true));
+        return new LiveCrd(client.apply(CrdManifest.KIND, new ResourceKey("", crd.name()), tree, fieldManager, true));
     }
 
     /** Tells whether this client may write the CRD, according to an access review. */
     boolean mayWrite(Crd crd) {
         var attributes = new JsonObject();
-        attributes.addProperty("group", CRDS.group());
-        attributes.addProperty("resource", CRDS.plural());
+        attributes.addProperty("group", CrdManifest.KIND.group());
+        attributes.addProperty("resource", CrdManifest.KIND.plural());
         attributes.addProperty("verb", "patch");
         attributes.addProperty("name", crd.name());
         var spec = new JsonObject();
@@ -150,7 +149,7 @@ final class CrdClient {
 
     private ApiWatch watch(LiveCrd known, String from, Duration atMost) {
         String name = Json.text(known.json(), "metadata", "name");
-        return client.watch(ListQuery.all(CRDS).where("metadata.name=" + name), from, atMost);
+        return client.watch(ListQuery.all(CrdManifest.KIND).where("metadata.name=" + name), from, atMost);
     }
 
     private static boolean isNoChange(String line, LiveCrd known) {

@@ -8,7 +8,7 @@ import io.operatorlib.internal.schema.CrdFiles;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
 import io.operatorlib.internal.schema.ForeignSchemas;
-import io.operatorlib.internal.schema.StorageDiff;
+import io.operatorlib.internal.schema.SchemaChange;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -43,18 +43,11 @@ public record CrdCompatibility(List<CrdChange> changes) {
      * @param before a manifest in YAML or JSON, for example what {@link Crd#json} returned in that release
      */
     public static CrdCompatibility between(String before, Crd after) {
-        return new CrdCompatibility(
-                between(
-                                parseJson(before)
-                                        .orElseGet(() -> CrdFiles.find(before, after.name())
-                                                .json()),
-                                after)
-                        .changes()
-                        .stream()
-                        .map(change -> StorageDiff.needsConversion(change)
-                                ? new CrdChange(Impact.RISKY, change.where(), change.what())
-                                : change)
-                        .toList());
+        JsonObject former = parseJson(before)
+                .orElseGet(() -> CrdFiles.find(before, after.name()).json());
+        return of(findChanges(former, after).stream()
+                .map(change -> change.excuseIf(change.needsConversion()))
+                .toList());
     }
 
     /**
@@ -86,30 +79,32 @@ public record CrdCompatibility(List<CrdChange> changes) {
         }
     }
 
-    static CrdCompatibility between(JsonObject before, Crd after) {
-        CrdCompatibility all = between(before, after.tree());
-        if (all.unchanged() || !after.isGenerated()) {
+    static CrdCompatibility of(List<SchemaChange> changes) {
+        return new CrdCompatibility(changes.stream().map(SchemaChange::toPublic).toList());
+    }
+
+    static List<SchemaChange> findChanges(JsonObject before, Crd after) {
+        List<SchemaChange> all = new DefinitionDiff(before, after.tree()).changes();
+        if (all.isEmpty() || !after.isGenerated()) {
             return all;
         }
         Set<String> former = after.versions().stream()
                 .flatMap(version -> version.formerFields().stream())
                 .collect(Collectors.toSet());
-        List<CrdChange> chosen = after.adopts() && ForeignSchemas.isForeign(before)
-                ? between(ForeignSchemas.withConventions(before, after.tree()), after.tree())
-                        .changes()
-                : all.changes();
-        return new CrdCompatibility(all.changes().stream()
-                .map(change -> change.impact() == Impact.BREAKING && !chosen.contains(change)
-                        ? new CrdChange(Impact.RISKY, change.where(), change.what())
-                        : change)
+        Set<SchemaChange> chosen = Set.copyOf(
+                after.adopts() && ForeignSchemas.isForeign(before)
+                        ? new DefinitionDiff(ForeignSchemas.withConventions(before, after.tree()), after.tree())
+                                .changes()
+                        : all);
+        return all.stream()
                 .map(change -> former.contains(change.where())
-                        ? new CrdChange(Impact.RISKY, change.where(), "field removed, which the operator computes")
-                        : change)
-                .toList());
+                        ? change.excuseAs("field removed, which the operator computes")
+                        : change.excuseIf(!chosen.contains(change)))
+                .toList();
     }
 
     static CrdCompatibility between(JsonObject before, JsonObject after) {
-        return new CrdCompatibility(new DefinitionDiff(before, after).changes());
+        return of(new DefinitionDiff(before, after).changes());
     }
 
     /** Tells whether the two are the same, apart from their metadata and what the API server adds. */

@@ -4,6 +4,7 @@ import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.SchemaChange;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -132,11 +133,7 @@ public final class CrdRegistrar {
      * @hidden
      */
     public static CrdCompatibility compare(String installed, Crd crd) {
-        return compare(new LiveCrd(Json.parse(installed)), crd);
-    }
-
-    private static CrdCompatibility compare(LiveCrd live, Crd crd) {
-        return CrdCompatibility.between(live.json(), crd.withNamesOf(live).withConditionsOf(live));
+        return CrdCompatibility.of(new LiveCrd(Json.parse(installed)).findChangesTo(crd));
     }
 
     /** Returns the live CRD after any write that is needed and allowed; empty if it is served but may not be read. */
@@ -155,7 +152,8 @@ public final class CrdRegistrar {
             return Optional.of(write(crd, seen));
         }
         LiveCrd live = seen.get();
-        CrdCompatibility report = compare(live, crd);
+        List<SchemaChange> changes = live.findChangesTo(crd);
+        CrdCompatibility report = CrdCompatibility.of(changes);
         crd = crd.withNamesOf(live).withConditionsOf(live);
         if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsAnnotations(crd))) {
             return seen;
@@ -179,7 +177,7 @@ public final class CrdRegistrar {
             requireSpecFields(crd, live);
             return seen;
         }
-        new ReplacementCheck(client, crd).check(live, report);
+        new ReplacementCheck(client, crd).check(live, changes);
         if (!report.changes(Impact.RISKY).isEmpty()) {
             LOG.warn(
                     "the CRD changes the meaning of stored objects crd={} changes=\"{}\"",

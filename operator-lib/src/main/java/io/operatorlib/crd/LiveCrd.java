@@ -5,7 +5,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
-import io.operatorlib.internal.schema.SchemaDiff;
+import io.operatorlib.internal.schema.SchemaChange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +70,10 @@ record LiveCrd(JsonObject json) {
         }
         return new DefinitionDiff(crd.tree(), json)
                 .changes().stream()
-                        .filter(change -> change.what().equals(SchemaDiff.FIELD_REMOVED))
-                        .map(CrdChange::where)
-                        .filter(where -> where.startsWith(crd.kind().version() + " .spec."))
+                        .filter(change -> change.category() == SchemaChange.Category.FIELD_REMOVED
+                                && change.part().equals(crd.kind().version())
+                                && change.path().startsWith(".spec."))
+                        .map(SchemaChange::where)
                         .toList();
     }
 
@@ -80,38 +81,44 @@ record LiveCrd(JsonObject json) {
     boolean needsWebhookMissingIn(Crd crd) {
         return crd.schemaRevision() != SchemaRevision.NONE
                 && crd.versions().size() == 1
-                && Json.text(json, "spec", "conversion", "strategy").equals("Webhook")
-                && Json.array(List.of(crd.kind().version())).equals(Json.at(json, "status", "storedVersions"))
-                && versions().stream()
-                        .anyMatch(version -> Json.flag(version, "served") && !Json.flag(version, "storage"));
+                && manifest().hasWebhook()
+                && manifest().storesOnly(crd.kind().version())
+                && manifest().served().stream()
+                        .anyMatch(version -> !version.equals(manifest().storage()));
     }
 
-    List<JsonObject> versions() {
-        return Json.objects(json, "spec", "versions");
+    /** The changes by which a CRD would replace this one. */
+    List<SchemaChange> findChangesTo(Crd crd) {
+        return CrdCompatibility.findChanges(json, crd.withNamesOf(this).withConditionsOf(this));
+    }
+
+    CrdManifest manifest() {
+        return new CrdManifest(json);
     }
 
     boolean serves(String version) {
-        return new CrdManifest(json).serves(version);
+        return manifest().serves(version);
     }
 
     /** Tells whether no version describes any field. This library never generates such a CRD. */
     boolean schemaless() {
-        return versions().stream()
-                .allMatch(version -> Json.object(version, "schema", "openAPIV3Schema", "properties")
-                        .isEmpty());
+        return manifest().versions().stream()
+                .allMatch(version ->
+                        Json.object(manifest().schema(version), "properties").isEmpty());
     }
 
     /** A copy with the schemas and subresources of another CRD. The names, the scope and the versions stay. */
     JsonObject withSchemasOf(JsonObject other) {
         JsonObject withSchemasOf = json.deepCopy();
         Json.object(withSchemasOf, "spec").remove("preserveUnknownFields");
-        for (JsonObject version : Json.objects(withSchemasOf, "spec", "versions")) {
-            Json.objects(other, "spec", "versions").stream()
-                    .filter(known -> Json.text(known, "name").equals(Json.text(version, "name")))
-                    .forEach(known -> {
-                        version.add("schema", known.get("schema"));
-                        version.add("subresources", known.get("subresources"));
-                    });
+        for (JsonObject version : new CrdManifest(withSchemasOf).entries()) {
+            new CrdManifest(other)
+                    .entries().stream()
+                            .filter(known -> Json.text(known, "name").equals(Json.text(version, "name")))
+                            .forEach(known -> {
+                                version.add("schema", known.get("schema"));
+                                version.add("subresources", known.get("subresources"));
+                            });
         }
         return withSchemasOf;
     }

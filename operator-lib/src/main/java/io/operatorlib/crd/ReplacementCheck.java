@@ -2,16 +2,16 @@ package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
-import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.Advice;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.ForeignSchemas;
+import io.operatorlib.internal.schema.SchemaChange;
 import io.operatorlib.internal.schema.SchemaObjections;
-import io.operatorlib.internal.schema.StorageDiff;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +35,12 @@ final class ReplacementCheck {
      *
      * @throws CrdException if it may not
      */
-    void check(LiveCrd live, CrdCompatibility report) {
+    void check(LiveCrd live, List<SchemaChange> changes) {
         if (live.schemaless() && !new LiveCrd(crd.tree()).schemaless()) {
             checkAdoptable(live);
             return;
         }
-        checkCompatible(live, report);
+        checkCompatible(live, changes);
         if (crd.adopts() && crd.isGenerated() && ForeignSchemas.isForeign(live.json())) {
             List<String> refused = refused(live);
             if (!refused.isEmpty()) {
@@ -50,25 +50,26 @@ final class ReplacementCheck {
         }
     }
 
-    private void checkCompatible(LiveCrd live, CrdCompatibility report) {
-        if (report.compatible()) {
+    private void checkCompatible(LiveCrd live, List<SchemaChange> changes) {
+        List<SchemaChange> breaking =
+                changes.stream().filter(SchemaChange::isBreaking).toList();
+        if (breaking.isEmpty()) {
             return;
         }
         throw new CrdException("the CRD " + crd.name() + " is left unchanged, because the new one could break"
                 + " stored objects or requests of clients:\n  "
-                + report.changes(Impact.BREAKING).stream()
-                        .map(CrdChange::toString)
-                        .collect(Collectors.joining("\n  "))
+                + breaking.stream().map(SchemaChange::toString).collect(Collectors.joining("\n  "))
                 + "\n" + describe(refused(live))
-                + "What to do: " + advise(live, report) + ifForeign(live));
+                + "What to do: " + advise(live, breaking) + ifForeign(live));
     }
 
-    private String advise(LiveCrd live, CrdCompatibility report) {
+    private String advise(LiveCrd live, List<SchemaChange> breaking) {
         if (SchemaRevision.of(live.json()) < crd.oldestRevision() && crd.oldestRevision() < crd.schemaRevision()) {
             return "install revision " + crd.oldestRevision() + " first, and let its migrations complete";
         }
-        if (report.changes(Impact.BREAKING).stream().anyMatch(StorageDiff::needsConversion)) {
-            return StorageDiff.advise(report.changes(Impact.BREAKING));
+        var advice = new Advice(breaking);
+        if (advice.needsConversion()) {
+            return advice.forAuthor();
         }
         var manifest = new CrdManifest(live.json());
         if (!new CrdManifest(crd.tree()).versions().containsAll(manifest.stored())) {
@@ -94,9 +95,7 @@ final class ReplacementCheck {
         if (!crd.adopts()) {
             throw new CrdException("the CRD " + crd.name() + " belongs to another program: it has no schema."
                     + " It is left unchanged, with versions "
-                    + live.versions().stream()
-                            .map(version -> Json.text(version, "name"))
-                            .collect(Collectors.joining(", "))
+                    + String.join(", ", live.manifest().versions())
                     + ".\n" + describe(refused)
                     + "What to do: stop the program that uses it, fix the listed objects, and adopt the CRD"
                     + " (Crd.adoptExisting) with a version for each existing one");
@@ -105,7 +104,7 @@ final class ReplacementCheck {
             throw new CrdException("the CRD " + crd.name() + " belongs to another program, has no schema, and is"
                     + " not adopted yet.\n" + describe(refused) + "What to do: fix or delete the listed objects");
         }
-        checkCompatible(live, CrdCompatibility.between(live.withSchemasOf(crd.tree()), crd));
+        checkCompatible(live, CrdCompatibility.findChanges(live.withSchemasOf(crd.tree()), crd));
     }
 
     private static String describe(List<String> refused) {
@@ -116,10 +115,7 @@ final class ReplacementCheck {
 
     /** The first few stored objects that the desired schema would refuse, each with its first violation. */
     private List<String> refused(LiveCrd live) {
-        Optional<String> version = live.versions().stream()
-                .map(known -> Json.text(known, "name"))
-                .filter(live::serves)
-                .findFirst();
+        Optional<String> version = live.manifest().served().stream().findFirst();
         if (version.isEmpty()) {
             return List.of();
         }

@@ -3,7 +3,7 @@ package io.operatorlib.crd;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.versions.RewriteCheck;
+import io.operatorlib.internal.engine.crds.RewriteCheck;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -110,7 +110,7 @@ public final class StorageMigration {
         var tally = new Tally();
         String to = crd.kind().version();
         while (true) {
-            JsonObject live = requests.send(() -> client.get(CrdClient.CRDS, key));
+            JsonObject live = requests.send(() -> client.get(CrdManifest.KIND, key));
             var manifest = new CrdManifest(live);
             if (manifest.storage().equals(to) && restoreStoredVersions(key, live)) {
                 continue;
@@ -152,7 +152,7 @@ public final class StorageMigration {
         }
         LOG.warn("a StorageVersionMigration has failed, so every version counts as stored crd={}", key.name());
         try {
-            requests.send(() -> client.mergePatch(CrdClient.CRDS, key, "status", patch.get(), fieldManager));
+            requests.send(() -> client.mergePatch(CrdManifest.KIND, key, "status", patch.get(), fieldManager));
         } catch (ApiException e) {
             if (!e.conflict()) {
                 throw e;
@@ -247,7 +247,7 @@ public final class StorageMigration {
     /** Reduces {@code status.storedVersions} to the new version. Returns false if the CRD has changed meanwhile. */
     private boolean shortenStoredVersions(ResourceKey key, MigrationProgress progress) throws InterruptedException {
         while (true) {
-            JsonObject live = requests.send(() -> client.get(CrdClient.CRDS, key));
+            JsonObject live = requests.send(() -> client.get(CrdManifest.KIND, key));
             if (!progress.isValidFor(live)) {
                 return false;
             }
@@ -259,7 +259,7 @@ public final class StorageMigration {
             patch.add("metadata", meta);
             patch.add("status", status);
             try {
-                requests.send(() -> client.mergePatch(CrdClient.CRDS, key, "status", patch, fieldManager));
+                requests.send(() -> client.mergePatch(CrdManifest.KIND, key, "status", patch, fieldManager));
                 return true;
             } catch (ApiException e) {
                 if (!e.conflict()) {
@@ -281,6 +281,6 @@ public final class StorageMigration {
         meta.add("annotations", annotations);
         var patch = new JsonObject();
         patch.add("metadata", meta);
-        return requests.send(() -> client.mergePatch(CrdClient.CRDS, key, patch, fieldManager));
+        return requests.send(() -> client.mergePatch(CrdManifest.KIND, key, patch, fieldManager));
     }
 }

@@ -11,7 +11,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RequiredPermissions;
-import io.operatorlib.internal.engine.CrdRegistration;
+import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.http.HealthServer;
 import io.operatorlib.internal.http.WebhookServer;

@@ -23,6 +23,7 @@ import io.operatorlib.internal.engine.observe.NeededSecret;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.leader.LeaderElection;
 import java.util.ArrayList;
@@ -36,8 +37,6 @@ import java.util.function.Predicate;
 public final class RequiredPermissions {
     private static final List<String> READ = List.of("get", "list", "watch");
     private static final List<String> WRITE = List.of("create", "patch", "delete");
-    private static final KindRef CRDS =
-            new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
     private static final KindRef EVENTS = new KindRef("events.k8s.io", "v1", "Event", "events", true);
 
     private static final KindRef CORE_EVENTS = new KindRef("", "v1", "Event", "events", true);
@@ -114,7 +113,7 @@ public final class RequiredPermissions {
             addInOwn(namespace, KindRef.of(conversion.hub()), "", Need.ALWAYS, List.of("create"));
             if (crdNames.contains(crdName(conversion.hub()))) {
                 // the server writes its CA bundle under every policy
-                add(CRDS, "", crdName(conversion.hub()), Need.AT_TIMES, List.of("patch"));
+                add(CrdManifest.KIND, "", crdName(conversion.hub()), Need.AT_TIMES, List.of("patch"));
             }
         }
     }
@@ -185,15 +184,15 @@ public final class RequiredPermissions {
     }
 
     private void add(Crd crd, CrdPolicy policy) {
-        add(CRDS, "", crd.name(), Need.ALWAYS, List.of("get", "watch"));
+        add(CrdManifest.KIND, "", crd.name(), Need.ALWAYS, List.of("get", "watch"));
         if (policy == CrdPolicy.APPLY) {
-            add(CRDS, "", "", Need.ALWAYS, List.of("create"));
+            add(CrdManifest.KIND, "", "", Need.ALWAYS, List.of("create"));
         }
         if (policy == CrdPolicy.APPLY || crd.migratesStorage(policy)) {
-            add(CRDS, "", crd.name(), Need.ALWAYS, List.of("patch"));
+            add(CrdManifest.KIND, "", crd.name(), Need.ALWAYS, List.of("patch"));
         }
         if (crd.migratesStorage(policy)) {
-            add(CRDS, "/status", crd.name(), Need.ALWAYS, List.of("patch"));
+            add(CrdManifest.KIND, "/status", crd.name(), Need.ALWAYS, List.of("patch"));
             add(KindRef.of(crd.kind()), "", "", Need.ALWAYS, List.of("list", "patch"));
         }
     }

@@ -150,6 +150,11 @@ public final class Rules {
         return isAtLeast(Defaults.V0_4);
     }
 
+    /** Whether a dry run lists the held resources even if it has no write to show. Otherwise it has its fixed text for that case. */
+    public boolean alwaysListsHolds() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
     private boolean isAtLeast(Defaults release) {
         return defaults.compareTo(release) >= 0;
     }

@@ -11,6 +11,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.SafeTrace;
 import io.operatorlib.internal.engine.caches.CacheAccess;
+import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.monitor.Explanations;
 import io.operatorlib.internal.engine.monitor.HangReporter;
 import io.operatorlib.internal.engine.monitor.LoopLog;
@@ -29,6 +30,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Runs one controller: its queue, its workers, and the polling of its external state.
@@ -126,7 +128,7 @@ final class ControllerLoop<S, T> {
     /**
      * Instead of {@link #start}: the calling thread reconciles each resource once, when its external state is known.
      */
-    void once() throws InterruptedException {
+    void once(Consumer<String> held) throws InterruptedException {
         var keys = state.observer.selected().stream().map(StoredObject::key).toList();
         keys.forEach(state.poller::track);
         state.poller.start(context.threads, "poller-" + name).ifPresent(tasks::add);
@@ -134,8 +136,16 @@ final class ControllerLoop<S, T> {
             while (state.poller.pending(key) && state.observer.selected(key).isPresent()) {
                 scheduler.sleep(ASK);
             }
-            ReconcileResult result = run(begin(key, Tracing.Trace.NONE));
+            Optional<Failure> loss = reconciler.findLossByWrite(key);
+            ReconcileResult result = loss.isPresent()
+                    ? ReconcileResult.of(new End.Failed(loss.get()))
+                    : run(begin(key, Tracing.Trace.NONE));
             if (result.end() instanceof End.Failed failed) {
+                if (loss.isPresent() || ResourceHolds.isHold(failed.failure())) {
+                    held.accept(
+                            kind().kind() + " " + key + ": " + failed.failure().reason() + ": "
+                                    + failed.failure().message());
+                }
                 log.failed(key, failed.failure(), result, Duration.ZERO);
             } else {
                 log.reconciled(key, result, Duration.ZERO);
@@ -251,7 +261,7 @@ final class ControllerLoop<S, T> {
         BooleanSupplier takenAway = context.takenAway(state.observer.primary(), key);
         return new ReconcileAttempt(
                 key,
-                () -> closed || takenAway.getAsBoolean() || !context.crds.complete(state.observer.primary())
+                () -> closed || takenAway.getAsBoolean() || !context.holds.isWritable(state.observer.primary())
                         ? Duration.ZERO
                         : context.fenced.remaining(),
                 controller.deadline(),

@@ -6,25 +6,33 @@ import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.InformerHealth;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.crds.CrdFollowers;
+import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.crds.ResourceHolds;
+import io.operatorlib.internal.engine.crds.SchemaCheck;
+import io.operatorlib.internal.engine.crds.migration.MigrationScope;
+import io.operatorlib.internal.engine.crds.migration.Migrations;
 import io.operatorlib.internal.engine.external.EventSources;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
+import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.leader.Precedence;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.Leadership;
+import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,8 +85,8 @@ public final class Engine implements RunningOperator {
     private final Caches caches;
     private final Scheduler.Gate elected;
     private final List<ControllerLoop<?, ?>> loops = new ArrayList<>();
-    private final CrdRegistration registration;
-    private final SchemaCheck schemas;
+    private final List<Controller<?, ?>> controllers;
+    private final CrdFollowers crdFollowers;
     private final EventSources sources;
     private volatile Scheduler.@Nullable Task starter;
     private volatile Scheduler.@Nullable Task claimer;
@@ -102,12 +110,12 @@ public final class Engine implements RunningOperator {
             EngineSettings settings,
             CrdRegistration registration,
             OperatorEnvironment environment) {
-        this.context = new EngineContext(name, settings, controllers, environment);
+        this.context = new EngineContext(name, settings, controllers, registration, environment);
         this.scheduler = context.scheduler;
         this.caches = context.caches;
         this.elected = scheduler.gate();
-        this.registration = registration;
-        this.schemas = new SchemaCheck(new KubeClient(context.unfenced), scheduler, registration, controllers);
+        this.controllers = controllers;
+        this.crdFollowers = new CrdFollowers(context.threads, caches, context.installed, context.holds);
         this.sources = new EventSources(context.threads);
         controllers.forEach(controller -> loops.add(new ControllerLoop<>(controller, context)));
     }
@@ -128,7 +136,7 @@ public final class Engine implements RunningOperator {
         loops.stream().filter(loop -> loop.kind().equals(kind)).forEach(ControllerLoop::rewriteStatuses);
     }
 
-    private void startSources() {
+    private void startSources(SchemaCheck schemas) {
         if (schemas.lacksStatusFields()) {
             schemaFollower = context.threads.fork(
                     "schemas",
@@ -145,18 +153,38 @@ public final class Engine implements RunningOperator {
         }
     }
 
-    /** Holds back the resources that an operator with these CRDs would, without registering the CRDs. */
-    public void guardSpecs(List<Crd> crds, List<Conversion<?, ?>> conversions) {
-        context.crds.addGuards(context.unfenced, crds, conversions);
-    }
-
-    /** Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. */
-    public Scheduler.Task once() {
+    /**
+     * Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. No CRD is registered.
+     *
+     * @param held receives each resource that is held back, with the reason
+     */
+    public Scheduler.Task once(Consumer<String> held) {
         context.fenced.lead(Leadership.uncontested());
-        var task = context.threads.fork(
-                "operator", () -> begin(false, ControllerLoop::once, () -> context.claims.ifPresent(Claims::claimAll)));
+        var task = context.threads.fork("operator", () -> {
+            if (readCrds(held)) {
+                begin(false, loop -> loop.once(held), schemas -> context.claims.ifPresent(Claims::claimAll));
+            }
+        });
         starter = task;
         return task;
+    }
+
+    /** Retries as long as the caches would. Returns false if the engine was stopped. */
+    private boolean readCrds(Consumer<String> held) {
+        try {
+            while (true) {
+                try {
+                    context.holds.readOnce().forEach(held);
+                    return true;
+                } catch (ApiException | KubeApi.NoReplyException e) {
+                    LOG.warn("a CRD could not be read and will be retried problem=\"{}\"", e.getMessage());
+                    scheduler.sleep(ResourceHolds.RECHECK);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /** What is done with each controller once all caches have synced. */
@@ -165,10 +193,19 @@ public final class Engine implements RunningOperator {
         void on(ControllerLoop<?, ?> loop) throws InterruptedException;
     }
 
-    /** @param exclusive whether other installations have to be excluded; not in a dry run */
-    private void begin(boolean exclusive, Work work, Runnable afterwards) {
+    /** @param exclusive whether CRDs are registered, and other installations are excluded; not in a dry run */
+    private void begin(boolean exclusive, Work work, Consumer<SchemaCheck> afterwards) {
+        CrdRegistration registration = exclusive ? context.ownCrds : context.ownCrds.withoutCrds();
+        var schemas = new SchemaCheck(
+                new KubeClient(context.unfenced), context.installed, scheduler, registration, controllers);
+        var scope = new MigrationScope(
+                controllers,
+                context.settings.namespaces(),
+                context.settings.namespaceLabels(),
+                registration::conversionOf);
+        var migrations = new Migrations(registration, scope, context.installed, scheduler);
         try {
-            registration.run(context.unfenced, scheduler, context.installed, problem -> refused = problem);
+            register(registration, migrations);
             boolean listsAsLeader = context.fenced.hasLed();
             caches.start();
             context.claims.ifPresent(claims -> claims.start(context.meters));
@@ -177,7 +214,7 @@ public final class Engine implements RunningOperator {
             if (exclusive) {
                 context.foreignClaims.ifPresent(ForeignClaims::respect);
             }
-            context.crds.start(context.unfenced, registration, context.installed);
+            crdFollowers.start(context.unfenced, registration);
             long began = scheduler.nanoTime();
             context.readiness.awaitSynced(() -> state == State.STARTING);
             LOG.info(
@@ -202,12 +239,20 @@ public final class Engine implements RunningOperator {
                 for (ControllerLoop<?, ?> loop : loops) {
                     work.on(loop);
                 }
-                afterwards.run();
+                afterwards.accept(schemas);
                 LOG.info("reconciling controllers={}", loops.size());
-                registration.migrate(context.fenced, scheduler, context.installed);
+                migrations.run(context.fenced);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void register(CrdRegistration registration, Migrations migrations) throws InterruptedException {
+        for (Crd each : registration.crds()) {
+            Crd crd = registration.preparation().prepared(each);
+            migrations.ofMetadata(context.unfenced).runBeforeRegistration(crd);
+            registration.register(crd, context.unfenced, scheduler, context.installed, problem -> refused = problem);
         }
     }
 
@@ -258,7 +303,7 @@ public final class Engine implements RunningOperator {
         }
         sources.stop();
         loops.forEach(ControllerLoop::stop);
-        context.crds.stop();
+        List<Scheduler.Task> following = crdFollowers.stop();
         context.claims.ifPresent(Claims::stop);
         Scheduler.Task starting = starter;
         if (starting != null) {
@@ -266,7 +311,7 @@ public final class Engine implements RunningOperator {
         }
         var tasks = new ArrayList<Scheduler.Task>();
         loops.forEach(loop -> tasks.addAll(loop.tasks()));
-        tasks.addAll(context.crds.tasks());
+        tasks.addAll(following);
         Stream.concat(Stream.ofNullable(claimer), Stream.ofNullable(schemaFollower))
                 .forEach(task -> {
                     task.interrupt();
@@ -342,7 +387,7 @@ public final class Engine implements RunningOperator {
         if (!refusal.isEmpty()) {
             problems.add(refusal);
         }
-        problems.addAll(context.crds.problems());
+        problems.addAll(context.installed.problems());
         if (context.fenced.hasLed()) {
             context.precedence.flatMap(Precedence::problem).ifPresent(problems::add);
         }
@@ -360,7 +405,7 @@ public final class Engine implements RunningOperator {
     @Override
     public boolean ready() {
         return (state == State.WAITING || state == State.RECONCILING)
-                && context.crds.problems().isEmpty()
+                && context.installed.problems().isEmpty()
                 && context.informers().stream()
                         .allMatch(informer -> current(informer.health()) || context.readiness.isSkipped(informer));
     }

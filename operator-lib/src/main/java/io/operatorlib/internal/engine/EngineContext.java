@@ -9,6 +9,9 @@ import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.engine.caches.CacheReadiness;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.crds.InstalledCrds;
+import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.events.EventRecorder;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
@@ -18,8 +21,6 @@ import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
 import io.operatorlib.internal.engine.shard.Releases;
 import io.operatorlib.internal.engine.systems.CallPacer;
-import io.operatorlib.internal.engine.versions.InstalledCrds;
-import io.operatorlib.internal.engine.versions.RewriteGuard;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.KindDiscovery;
@@ -64,8 +65,8 @@ final class EngineContext {
     final EngineSettings settings;
     final FieldManagers managers;
     final EventRecorder events;
-    final FollowedCrds crds;
-    final RewriteGuard rewrites;
+    final CrdRegistration ownCrds;
+    final ResourceHolds holds;
     final InstalledCrds installed;
 
     /** Both are empty unless the operator is a shard. */
@@ -83,6 +84,7 @@ final class EngineContext {
             String operator,
             EngineSettings settings,
             List<Controller<?, ?>> controllers,
+            CrdRegistration ownCrds,
             OperatorEnvironment environment) {
         this.scheduler = environment.scheduler();
         this.threads = new ThreadDeaths(scheduler);
@@ -90,18 +92,18 @@ final class EngineContext {
         this.tracing = environment.tracing();
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
         this.fenced = new FencedKubeApi(unfenced);
-        this.rewrites = new RewriteGuard(unfenced, operator);
-        this.installed = new InstalledCrds(rewrites, scheduler);
+        this.ownCrds = ownCrds;
+        this.installed = new InstalledCrds(unfenced, scheduler, ownCrds.crds());
+        this.holds = new ResourceHolds(unfenced, ownCrds, installed);
         var primary = controllers.stream()
                 .map(controller -> KindRef.of(controller.kind()))
                 .toList();
-        this.client = new KubeClient(fenced, new KindDiscovery(fenced, primary), this::complete);
+        this.client = new KubeClient(fenced, new KindDiscovery(fenced, primary), holds::isWritable);
         this.caches = new Caches(client, threads, settings.namespaces(), meters);
         this.namespaces = new SelectedNamespaces(caches, settings.namespaceLabels());
         this.readiness = new CacheReadiness(caches, settings.skipsForbidden() ? settings.namespaces() : List.of());
         this.settings = settings;
         this.events = new EventRecorder(client, operator);
-        this.crds = new FollowedCrds(threads, caches);
         var adoptions = controllers.stream()
                 .map(controller -> settings.of(controller.kind()).adoption())
                 .toList();
@@ -115,12 +117,12 @@ final class EngineContext {
                 adoptions);
         var shard = Optional.ofNullable(settings.shard());
         this.claims = shard.map(
-                own -> new Claims(own, client, threads, namespaces, readiness, operator, rewrites::findObstacle));
+                own -> new Claims(own, client, threads, namespaces, readiness, operator, holds::findObstacle));
         this.releases = shard.map(own -> new Releases(own, client, caches, operator, primary));
         this.foreignClaims = shard.isPresent()
                 ? Optional.empty()
                 : Optional.of(new ForeignClaims(
-                        operator, settings.election(), client, threads, namespaces, readiness, rewrites::findObstacle));
+                        operator, settings.election(), client, threads, namespaces, readiness, holds::findObstacle));
         this.precedence = settings.precedence(unfenced, scheduler);
         this.marks = new CleanupMarks(operator, settings.namespaceLabels(), controllers, caches, client);
         for (KindRef kind : new LinkedHashSet<>(primary)) {
@@ -185,9 +187,5 @@ final class EngineContext {
     /** The field manager under which a controller applies objects. */
     String applier(Controller<?, ?> controller) {
         return Objects.requireNonNull(appliers.get(controller), "a controller of this operator");
-    }
-
-    private boolean complete(KindRef kind) {
-        return crds.complete(kind);
     }
 }

@@ -19,8 +19,9 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepListener;
+import io.operatorlib.internal.engine.crds.ResourceHolds;
+import io.operatorlib.internal.engine.crds.migration.PreservedValues;
 import io.operatorlib.internal.engine.credentials.HeldSecrets;
-import io.operatorlib.internal.engine.guard.SpecGuard;
 import io.operatorlib.internal.engine.inference.Inference;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.VerifiedApplies;
@@ -34,9 +35,9 @@ import io.operatorlib.internal.engine.records.Memory;
 import io.operatorlib.internal.engine.status.StatusForm;
 import io.operatorlib.internal.engine.status.StatusWriter;
 import io.operatorlib.internal.engine.steps.StepRunner;
-import io.operatorlib.internal.engine.versions.PreservedValues;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadInspector;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
@@ -61,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyReconciler<S, T> {
     /** A failure of the API server that has passed before this many attempts is not worth an Event. */
-    private static final int LASTING = 3;
+    private static final int FAILURES_BEFORE_EVENT = 3;
 
     /** How long a resource of a forbidden namespace waits for its next turn: as long as its informers do for theirs. */
     private static final Duration FORBIDDEN_HOLD = Duration.ofSeconds(10);
@@ -117,7 +118,7 @@ final class KeyReconciler<S, T> {
                 context.settings.rules());
         this.answers = context.settings.requiresPolls(kind) ? MissingAnswers.of(controller) : MissingAnswers.IGNORED;
         this.heldSecrets = new HeldSecrets<>(controller, context.caches, context.codec, writer, scheduler);
-        this.preserved = new PreservedValues(writer);
+        this.preserved = new PreservedValues(writer, context.installed);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
         var form = new StatusForm(kind, context.settings.has(kind, EngineSettings.Flag.PLAIN_STATUS));
         this.executor = createExecutor(controller, form, context, writer, verified, state.poller);
@@ -166,8 +167,8 @@ final class KeyReconciler<S, T> {
                     : ReconcileResult.of(new End.Gone());
         }
         ResourceKey key = attempt.key();
-        if (!context.crds.complete(state.observer.primary())) {
-            return ReconcileResult.of(new End.Delayed(FollowedCrds.HOLD));
+        if (!context.holds.isWritable(state.observer.primary())) {
+            return ReconcileResult.of(new End.Delayed(ResourceHolds.RECHECK));
         }
         attempt.begin("Look up own writes");
         try {
@@ -200,7 +201,7 @@ final class KeyReconciler<S, T> {
                     seen -> completeObservation(attempt, seen));
             snapshot.flatMap(from -> state.observer.incompleteReads().checkSpec(kind, from.object()))
                     .ifPresent(problem -> attempt.warn("ValuesNotRead", problem));
-            held = snapshot.flatMap(from -> guard().flatMap(guard -> guard.check(from.object())));
+            held = snapshot.flatMap(from -> context.holds.beforePlan(state.observer.primary(), from.object()));
             // a move would count as the user's edit that ends a hold
             if (held.isEmpty() && snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {
                 return ReconcileResult.of(new End.Stale("preserved values were moved to the hub"));
@@ -225,7 +226,7 @@ final class KeyReconciler<S, T> {
     }
 
     private boolean movePreservedValues(ReconcileAttempt attempt, Snapshot<S, T> from) {
-        var conversion = context.crds.conversion(state.observer.primary());
+        var conversion = context.ownCrds.conversionOf(state.observer.primary());
         return conversion.isPresent() && preserved.moveToHub(attempt, conversion.get(), from.object());
     }
 
@@ -248,10 +249,6 @@ final class KeyReconciler<S, T> {
         if (executor.runsAsStated(() -> seen.build().deleting())) {
             seen.defaults(context.settings.rules().forStatedPlans());
         }
-    }
-
-    private Optional<SpecGuard> guard() {
-        return context.crds.guard(state.observer.primary());
     }
 
     private ReconcileResult reconcile(ReconcileAttempt attempt, Snapshot<S, T> from) throws InterruptedException {
@@ -390,8 +387,8 @@ final class KeyReconciler<S, T> {
 
     /** Returns why a resource must not be written at all, and reports that in an Event. A deleted one has nothing to lose. */
     Optional<Failure> findLossByWrite(ResourceKey key) {
-        Optional<Failure> loss = context.rewrites
-                .check(state.observer.primary(), key)
+        Optional<Failure> loss = context.holds
+                .beforeWrite(new ObjectRef(state.observer.primary(), key))
                 .filter(any -> state.observer
                         .selected(key)
                         .filter(stored -> !stored.deleting())
@@ -404,7 +401,7 @@ final class KeyReconciler<S, T> {
     }
 
     private static List<Plan.Note> warning(Outcome.Failed failed) {
-        return failed.cause() == Outcome.Cause.UNAVAILABLE && failed.times() < LASTING
+        return failed.cause() == Outcome.Cause.UNAVAILABLE && failed.times() < FAILURES_BEFORE_EVENT
                 ? List.of()
                 : List.of(new Plan.Note(true, failed.reason(), failed.step() + ": " + failed.message()));
     }
@@ -469,7 +466,7 @@ final class KeyReconciler<S, T> {
         executor.forget(key);
         verified.forget(key);
         preserved.forget(key);
-        guard().ifPresent(guard -> guard.forget(key));
+        context.holds.forget(state.observer.primary(), key);
         state.pendingWrites.forget(key);
         state.repeatedWrites.forget(key);
         context.events.forget(state.observer.primary(), key);

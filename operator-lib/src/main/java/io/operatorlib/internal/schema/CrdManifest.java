@@ -3,23 +3,38 @@ package io.operatorlib.internal.schema;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.SchemaRevision;
 import java.util.List;
 
 /** What the manifest of a CRD says about its versions. */
 public record CrdManifest(JsonObject json) {
+    public static final KindRef KIND =
+            new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
+
     public String name() {
         return Json.text(json, "metadata", "name");
     }
 
+    public long generation() {
+        return Json.number(0, json, "metadata", "generation");
+    }
+
+    public long revision() {
+        return SchemaRevision.of(json);
+    }
+
+    public List<JsonObject> entries() {
+        return Json.objects(json, "spec", "versions");
+    }
+
     public List<String> versions() {
-        return Json.objects(json, "spec", "versions").stream()
-                .map(version -> Json.text(version, "name"))
-                .toList();
+        return entries().stream().map(version -> Json.text(version, "name")).toList();
     }
 
     /** The entry of a version; empty if the CRD lacks it. */
     public JsonObject entry(String version) {
-        return Json.objects(json, "spec", "versions").stream()
+        return entries().stream()
                 .filter(entry -> Json.text(entry, "name").equals(version))
                 .findFirst()
                 .orElseGet(JsonObject::new);
@@ -31,6 +46,14 @@ public record CrdManifest(JsonObject json) {
 
     public boolean serves(String version) {
         return Json.flag(entry(version), "served");
+    }
+
+    public List<String> served() {
+        return versions().stream().filter(this::serves).toList();
+    }
+
+    public boolean isDeprecated(String version) {
+        return Json.flag(entry(version), "deprecated");
     }
 
     /** The version in which the API server writes objects. */
@@ -48,8 +71,16 @@ public record CrdManifest(JsonObject json) {
                 .toList();
     }
 
+    public boolean storesOnly(String version) {
+        return stored().equals(List.of(version));
+    }
+
+    public JsonObject conversion() {
+        return Json.object(json, "spec", "conversion");
+    }
+
     public boolean hasWebhook() {
-        return Json.text(json, "spec", "conversion", "strategy").equals("Webhook");
+        return Json.text(conversion(), "strategy").equals("Webhook");
     }
 
     /** Tells whether an object changes its version by losing the fields that the other schema lacks. */

@@ -1,14 +1,13 @@
 package io.operatorlib.internal.schema;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.SchemaChange.Category;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -17,14 +16,16 @@ public final class DefinitionDiff {
 
     private final JsonObject before;
     private final JsonObject after;
-    private final Set<String> stored;
+    private final CrdManifest former;
+    private final CrdManifest desired;
     private final DroppedFields dropped;
-    private final List<CrdChange> changes = new ArrayList<>();
+    private final List<SchemaChange> changes = new ArrayList<>();
 
     public DefinitionDiff(JsonObject before, JsonObject after) {
         this.before = Json.object(before, "spec");
         this.after = Json.object(after, "spec");
-        stored = ValueDiff.texts(Json.list(before, "status", "storedVersions"));
+        former = new CrdManifest(before);
+        desired = new CrdManifest(after);
         // what an earlier revision has dropped, a later one may have added again
         dropped = SchemaRevision.of(after) >= SchemaRevision.of(before) ? DroppedFields.in(after) : DroppedFields.in();
         names();
@@ -32,27 +33,26 @@ public final class DefinitionDiff {
         if (Json.flag(this.before, "preserveUnknownFields") && !Json.flag(this.after, "preserveUnknownFields")) {
             add(Impact.BREAKING, "preserveUnknownFields", "fields that are not in the schema are pruned now");
         }
-        List<JsonObject> old = Json.objects(this.before, "versions");
-        for (JsonObject version : old) {
-            String name = Json.text(version, "name");
-            named(Json.objects(this.after, "versions"), name)
-                    .ifPresentOrElse(next -> version(name, version, next), () -> removed(name, version));
-        }
-        for (JsonObject version : Json.objects(this.after, "versions")) {
-            if (named(old, Json.text(version, "name")).isEmpty()) {
-                added(version);
+        for (String name : former.versions()) {
+            if (desired.versions().contains(name)) {
+                version(name, former.entry(name), desired.entry(name));
+            } else {
+                removed(name);
             }
         }
-        changes.addAll(new StorageDiff(new CrdManifest(before), new CrdManifest(after)).changes());
+        desired.versions().stream()
+                .filter(name -> !former.versions().contains(name))
+                .forEach(this::added);
+        changes.addAll(new StorageDiff(former, desired).changes());
     }
 
     /** The changes, in the order of the fields. */
-    public List<CrdChange> changes() {
+    public List<SchemaChange> changes() {
         return List.copyOf(changes);
     }
 
     private void add(Impact impact, String where, String what) {
-        changes.add(new CrdChange(impact, where, what));
+        changes.add(new SchemaChange(Category.OTHER, impact, where, "", what));
     }
 
     private void names() {
@@ -86,12 +86,12 @@ public final class DefinitionDiff {
     }
 
     private void conversion() {
-        JsonObject old = Json.object(before, "conversion");
-        JsonObject now = Json.object(after, "conversion");
+        JsonObject old = former.conversion();
+        JsonObject now = desired.conversion();
         String strategy = strategy(old);
         String next = strategy(now);
         if (!strategy.equals(next)) {
-            boolean alone = Json.list(after, "versions").size() == 1;
+            boolean alone = desired.versions().size() == 1;
             if (next.equals("None")) {
                 add(
                         alone ? Impact.SAFE : Impact.BREAKING,
@@ -124,23 +124,23 @@ public final class DefinitionDiff {
         return client;
     }
 
-    private void removed(String name, JsonObject version) {
-        if (stored.contains(name)) {
+    private void removed(String name) {
+        if (former.stored().contains(name)) {
             add(Impact.BREAKING, name, "version removed while objects may be stored in it: migrate them first");
-        } else if (Json.flag(version, "served")) {
+        } else if (former.serves(name)) {
             add(Impact.BREAKING, name, "version removed while it is served: stop serving it in an earlier release");
         } else {
             add(Impact.SAFE, name, "version removed, which was neither served nor stored");
         }
     }
 
-    private void added(JsonObject version) {
-        boolean converted = !strategy(Json.object(after, "conversion")).equals("None");
-        boolean alike = Json.objects(after, "versions").stream()
-                .allMatch(other -> Json.equal(other.get("schema"), version.get("schema")));
+    private void added(String name) {
+        boolean converted = !strategy(desired.conversion()).equals("None");
+        boolean alike =
+                desired.versions().stream().allMatch(other -> Json.equal(desired.schema(other), desired.schema(name)));
         add(
-                converted || alike || !Json.flag(version, "served") ? Impact.SAFE : Impact.RISKY,
-                Json.text(version, "name"),
+                converted || alike || !desired.serves(name) ? Impact.SAFE : Impact.RISKY,
+                name,
                 converted || alike
                         ? "version added"
                         : "version added with another schema and without conversion: fields that it lacks are lost when"
@@ -169,26 +169,23 @@ public final class DefinitionDiff {
         if (!Json.equal(old.get("additionalPrinterColumns"), now.get("additionalPrinterColumns"))) {
             add(Impact.SAFE, name, "kubectl get shows other columns");
         }
-        schemas(name, old, now);
+        schemas(name);
     }
 
-    private void schemas(String name, JsonObject old, JsonObject now) {
-        JsonObject had = Json.object(old, "schema", "openAPIV3Schema");
-        JsonObject has = Json.object(now, "schema", "openAPIV3Schema");
-        boolean hub = Json.flag(now, "storage");
-        boolean otherRole = Json.flag(old, "storage") != hub
+    private void schemas(String name) {
+        JsonObject had = former.schema(name);
+        JsonObject has = desired.schema(name);
+        boolean hub = desired.storage().equals(name);
+        boolean otherRole = former.storage().equals(name) != hub
                 && KindSchema.isOwnGeneration(
                         Json.object(hub ? has : had, "properties", "status", "properties", "observedGeneration"));
-        var found = new ArrayList<CrdChange>();
+        var found = new ArrayList<SchemaChange>();
         new SchemaDiff(name, found).compare(had, has, "");
-        for (CrdChange change : found) {
-            if (change.what().equals(SchemaDiff.FIELD_REMOVED) && dropped.covers(SchemaDiff.pathOf(change))) {
-                add(Impact.RISKY, change.where(), "field dropped on purpose");
-            } else if (otherRole && change.impact() == Impact.BREAKING && KindSchema.followsFromRole(change)) {
-                add(Impact.RISKY, change.where(), change.what());
-            } else {
-                changes.add(change);
-            }
+        for (SchemaChange change : found) {
+            changes.add(
+                    change.category() == Category.FIELD_REMOVED && dropped.covers(change.path())
+                            ? change.excuseAs("field dropped on purpose")
+                            : change.excuseIf(otherRole && KindSchema.followsFromRole(change)));
         }
     }
 
@@ -217,11 +214,5 @@ public final class DefinitionDiff {
         Json.objects(now, "selectableFields").forEach(field -> has.add(Json.text(field, "jsonPath")));
         ValueDiff.minus(had, has).forEach(gone -> add(Impact.BREAKING, name, "no longer selectable by " + gone));
         ValueDiff.minus(has, had).forEach(more -> add(Impact.SAFE, name, "selectable by " + more));
-    }
-
-    private static Optional<JsonObject> named(List<JsonObject> versions, String name) {
-        return versions.stream()
-                .filter(version -> Json.text(version, "name").equals(name))
-                .findFirst();
     }
 }

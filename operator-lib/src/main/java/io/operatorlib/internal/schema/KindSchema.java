@@ -3,10 +3,10 @@ package io.operatorlib.internal.schema;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
-import io.operatorlib.crd.CrdChange;
 import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.SchemaChange.Category;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -167,10 +167,10 @@ public record KindSchema(Kind<?, ?> kind, boolean hub, boolean strict, boolean p
     }
 
     /** Tells whether the same types can cause a change, just because their version becomes the hub or stops being it. */
-    static boolean followsFromRole(CrdChange change) {
-        String path = SchemaDiff.pathOf(change);
+    static boolean followsFromRole(SchemaChange change) {
+        String path = change.path();
         return isStandardStatus(path)
-                || (change.what().equals(SchemaDiff.REQUIRED)
+                || (change.category() == Category.REQUIRED
                         && path.matches("\\.spec|\\.status\\.conditions\\[]\\.[^.]+"));
     }
 

@@ -3,9 +3,9 @@ package io.operatorlib.internal.schema;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.SchemaChange.Category;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,13 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The changes from one structural schema to another. A change that allows more is safe. One that allows less is
  * breaking. One that changes the meaning is risky, and so is any change of a keyword that this class does not know.
  */
-public final class SchemaDiff {
-    /** The change of a field that the API server no longer stores. */
-    public static final String FIELD_REMOVED = "field removed";
-
-    static final String REQUIRED = "required now";
-    static final String TYPE_CHANGED = "type changed from ";
-
+final class SchemaDiff {
     private static final List<String> DOCUMENTING = List.of("description", "title", "example", "externalDocs");
     private static final List<String> JUNCTORS = List.of("allOf", "anyOf", "oneOf", "not");
 
@@ -29,9 +23,9 @@ public final class SchemaDiff {
     private static final Set<String> KNOWN = known();
 
     private final String version;
-    private final List<CrdChange> changes;
+    private final List<SchemaChange> changes;
 
-    SchemaDiff(String version, List<CrdChange> changes) {
+    SchemaDiff(String version, List<SchemaChange> changes) {
         this.version = version;
         this.changes = changes;
     }
@@ -51,13 +45,11 @@ public final class SchemaDiff {
     }
 
     private void add(Impact impact, String path, String what) {
-        changes.add(new CrdChange(impact, path.isEmpty() ? version : version + " " + path, what));
+        add(Category.OTHER, impact, path, what);
     }
 
-    /** The path of a change, without its version; empty for the whole object. */
-    static String pathOf(CrdChange change) {
-        int space = change.where().indexOf(' ');
-        return space < 0 ? "" : change.where().substring(space + 1);
+    private void add(Category category, Impact impact, String path, String what) {
+        changes.add(new SchemaChange(category, impact, version, path, what));
     }
 
     /** Adds the changes between the two schemas at a path. */
@@ -73,7 +65,11 @@ public final class SchemaDiff {
         String next = type(now);
         if (!type.equals(next)) {
             boolean wider = wider(type, next);
-            add(wider ? Impact.SAFE : Impact.BREAKING, path, TYPE_CHANGED + type + " to " + next);
+            add(
+                    Category.TYPE_CHANGED,
+                    wider ? Impact.SAFE : Impact.BREAKING,
+                    path,
+                    "type changed from " + type + " to " + next);
             if (!wider || next.equals("anything")) {
                 return;
             }
@@ -216,12 +212,10 @@ public final class SchemaDiff {
         for (String name : before.keySet()) {
             if (after.has(name)) {
                 compare(Json.object(before, name), Json.object(after, name), path + "." + name);
+            } else if (keepsUnknown(now)) {
+                add(Impact.SAFE, path + "." + name, "no longer described, but kept");
             } else {
-                boolean kept = keepsUnknown(now);
-                add(
-                        kept ? Impact.SAFE : Impact.BREAKING,
-                        path + "." + name,
-                        kept ? "no longer described, but kept" : FIELD_REMOVED);
+                add(Category.FIELD_REMOVED, Impact.BREAKING, path + "." + name, "field removed");
             }
         }
         for (String name : after.keySet()) {
@@ -233,9 +227,10 @@ public final class SchemaDiff {
             boolean defaulted = Json.object(after, name).has("default");
             if (!required.contains(name)) {
                 add(
+                        Category.REQUIRED,
                         defaulted ? Impact.SAFE : Impact.BREAKING,
                         path + "." + name,
-                        defaulted ? "required, with a default" : REQUIRED);
+                        defaulted ? "required, with a default" : "required now");
             } else if (!defaulted && Json.object(before, name).has("default")) {
                 add(Impact.BREAKING, path + "." + name, "required, and no longer defaulted");
             }

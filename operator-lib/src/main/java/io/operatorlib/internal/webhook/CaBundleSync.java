@@ -7,9 +7,9 @@ import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.KubeApi;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +22,6 @@ import org.slf4j.Logger;
  * CRD that lacks a version to convert, because that one belongs to another release.
  */
 final class CaBundleSync {
-    static final KindRef CRDS =
-            new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
     private static final Logger LOG = Loggers.get(CaBundleSync.class);
 
     private final KubeClient client;
@@ -53,17 +51,17 @@ final class CaBundleSync {
         State state = State.RIGHT;
         for (Crd crd : crds) {
             var key = new ResourceKey("", crd.name());
-            Optional<JsonObject> found = client.find(CRDS, key);
+            Optional<JsonObject> found = client.find(CrdManifest.KIND, key);
             if (found.isEmpty()) {
                 return State.ABSENT;
             }
             JsonObject live = found.get();
             JsonObject wanted = describeConversion(crd, webhook);
-            if (!hasSpokes(crd, live) || same(Json.object(live, "spec", "conversion"), wanted)) {
+            if (!hasSpokes(crd, live) || same(new CrdManifest(live).conversion(), wanted)) {
                 disown(live);
                 continue;
             }
-            disown(client.mergePatch(CRDS, key, patch(live, wanted), fieldManager));
+            disown(client.mergePatch(CrdManifest.KIND, key, patch(live, wanted), fieldManager));
             LOG.info("the webhook and its CA bundle were written crd={}", crd.name());
             state = State.WRITTEN;
         }
@@ -74,7 +72,8 @@ final class CaBundleSync {
     private JsonObject describeConversion(Crd crd, ConversionWebhook webhook) {
         latest.keySet().retainAll(List.of(webhook));
         return latest.computeIfAbsent(
-                webhook, any -> Json.object(Json.parse(crd.convertedBy(webhook).json()), "spec", "conversion"));
+                webhook,
+                any -> new CrdManifest(Json.parse(crd.convertedBy(webhook).json())).conversion());
     }
 
     /**
@@ -95,7 +94,8 @@ final class CaBundleSync {
         JsonObject metadata = Json.with(new JsonObject(), "managedFields", others);
         metadata.addProperty("resourceVersion", Json.resourceVersion(live));
         try {
-            client.mergePatch(CRDS, Json.key(live), Json.with(new JsonObject(), "metadata", metadata), fieldManager);
+            client.mergePatch(
+                    CrdManifest.KIND, Json.key(live), Json.with(new JsonObject(), "metadata", metadata), fieldManager);
         } catch (ApiException | KubeApi.NoReplyException e) {
             // conversions work all the same, and the next check tries again
             LOG.debug("the CA bundle still has an owner crd={}", Json.key(live), e);
@@ -103,9 +103,7 @@ final class CaBundleSync {
     }
 
     private static boolean hasSpokes(Crd crd, JsonObject live) {
-        var names = Json.objects(live, "spec", "versions").stream()
-                .map(version -> Json.text(version, "name"))
-                .toList();
+        List<String> names = new CrdManifest(live).versions();
         return crd.versions().stream().map(version -> version.kind().version()).allMatch(names::contains);
     }
 
@@ -117,7 +115,7 @@ final class CaBundleSync {
         var metadata = new JsonObject();
         metadata.addProperty("resourceVersion", Json.resourceVersion(live));
         var spec = new JsonObject();
-        spec.add("conversion", Json.diff(Json.object(live, "spec", "conversion"), wanted));
+        spec.add("conversion", Json.diff(new CrdManifest(live).conversion(), wanted));
         var patch = new JsonObject();
         patch.add("metadata", metadata);
         patch.add("spec", spec);

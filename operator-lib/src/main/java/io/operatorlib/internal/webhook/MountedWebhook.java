@@ -10,6 +10,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.io.IOException;
@@ -98,7 +99,7 @@ final class MountedWebhook implements RunningWebhook {
 
     private Optional<JsonObject> findInstalled(Crd crd) {
         try {
-            return client.find(CaBundleSync.CRDS, new ResourceKey("", crd.name()));
+            return client.find(CrdManifest.KIND, new ResourceKey("", crd.name()));
         } catch (ApiException | KubeApi.NoReplyException e) {
             return Optional.empty(); // the registration reports a CRD that cannot be read
         }
@@ -114,7 +115,7 @@ final class MountedWebhook implements RunningWebhook {
         }
         // OLM chooses the name of the Service, which is no difference to warn of
         return findInstalled(crd)
-                .map(live -> Json.at(live, "spec", "conversion", "webhook", "clientConfig", "service"))
+                .map(live -> Json.at(new CrdManifest(live).conversion(), "webhook", "clientConfig", "service"))
                 .map(service -> crd.convertedBy(ConversionWebhook.service(
                         Json.text(service, "namespace"),
                         Json.text(service, "name"),

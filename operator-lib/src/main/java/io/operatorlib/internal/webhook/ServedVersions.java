@@ -12,6 +12,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,6 @@ import org.slf4j.Logger;
  * removed or added because of it.
  */
 final class ServedVersions {
-    private static final KindRef CRDS =
-            new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
     private static final Logger LOG = Loggers.get(ServedVersions.class);
 
     private final KubeClient client;
@@ -58,24 +57,22 @@ final class ServedVersions {
 
     /** The CRD to register: a version that the existing CRD does not serve yet is not served by it either. */
     Crd asServed(Crd crd) {
-        return client.find(CRDS, key(crd))
-                .map(live -> crd.serving(version -> entries(live).stream()
-                        .anyMatch(entry -> Json.text(entry, "name").equals(version) && Json.flag(entry, "served"))))
+        return client.find(CrdManifest.KIND, key(crd))
+                .map(live -> crd.serving(new CrdManifest(live)::serves))
                 .orElse(crd);
     }
 
     /** Tells whether the CRD does not serve this version at the moment, so that the conversion cannot be checked. */
     boolean withheld(Kind<?, ?> spoke) {
         String name = spoke.plural() + "." + spoke.group();
-        return client.find(CRDS, new ResourceKey("", name))
-                .map(live -> entries(live).stream()
-                        .filter(entry -> Json.text(entry, "name").equals(spoke.version()))
-                        .map(entry -> !Json.flag(entry, "served"))
-                        .findFirst()
+        return client.find(CrdManifest.KIND, new ResourceKey("", name))
+                .map(CrdManifest::new)
+                .map(live -> live.versions().contains(spoke.version())
+                        ? !live.serves(spoke.version())
                         // a later release may have removed the version
-                        .orElseGet(() -> crds.stream()
+                        : crds.stream()
                                 .anyMatch(crd -> crd.name().equals(name)
-                                        && SchemaRevision.of(live) > SchemaRevision.of(Json.parse(crd.json())))))
+                                        && live.revision() > SchemaRevision.of(Json.parse(crd.json()))))
                 .orElse(false);
     }
 
@@ -118,7 +115,7 @@ final class ServedVersions {
     private boolean ensure(BiFunction<Crd, String, WebhookReplicas.Answer> asked) {
         boolean changed = false;
         for (Crd crd : crds) {
-            Optional<JsonObject> found = client.find(CRDS, key(crd));
+            Optional<JsonObject> found = client.find(CrdManifest.KIND, key(crd));
             if (found.isPresent()) {
                 reader.accept(crd, found.get());
                 changed |= ensure(crd, found.get(), asked);
@@ -130,15 +127,16 @@ final class ServedVersions {
     private boolean ensure(Crd crd, JsonObject live, BiFunction<Crd, String, WebhookReplicas.Answer> asked) {
         var operations = new JsonArray();
         operations.add(operation("test", "/metadata/resourceVersion", new JsonPrimitive(Json.resourceVersion(live))));
-        List<JsonObject> entries = entries(live);
-        for (int i = 0; i < entries.size(); i++) {
-            String version = Json.text(entries.get(i), "name");
-            if (Json.flag(entries.get(i), "storage")) {
+        var manifest = new CrdManifest(live);
+        List<String> versions = manifest.versions();
+        for (int i = 0; i < versions.size(); i++) {
+            String version = versions.get(i);
+            if (version.equals(manifest.storage())) {
                 continue;
             }
-            boolean served = Json.flag(entries.get(i), "served");
+            boolean served = manifest.serves(version);
             WebhookReplicas.Answer answer = asked.apply(crd, version);
-            boolean retiring = Json.flag(entries.get(i), "deprecated");
+            boolean retiring = manifest.isDeprecated(version);
             boolean wanted = served
                     ? answer != WebhookReplicas.Answer.NOT_ALL
                             && !(retiring && !crd.serves(version) && isOfSameRelease(crd, live))
@@ -158,7 +156,7 @@ final class ServedVersions {
         if (operations.size() == 1) {
             return false;
         }
-        client.jsonPatch(CRDS, key(crd), "", operations, fieldManager);
+        client.jsonPatch(CrdManifest.KIND, key(crd), "", operations, fieldManager);
         return true;
     }
 
@@ -168,10 +166,6 @@ final class ServedVersions {
         operation.addProperty("path", path);
         operation.add("value", value);
         return operation;
-    }
-
-    private static List<JsonObject> entries(JsonObject live) {
-        return Json.objects(live, "spec", "versions");
     }
 
     private static ResourceKey key(Crd crd) {

@@ -13,8 +13,9 @@ import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.internal.engine.versions.MetadataMigration;
-import io.operatorlib.internal.engine.versions.MigrationScope;
+import io.operatorlib.internal.engine.crds.InstalledCrds;
+import io.operatorlib.internal.engine.crds.migration.MetadataMigration;
+import io.operatorlib.internal.engine.crds.migration.MigrationScope;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -114,8 +115,12 @@ class RetiredVersionTest {
                 Retirement.CRD,
                 Json.parse(crd.serving(spoke -> false).json()),
                 "webhook");
-        var migration =
-                new MetadataMigration(server.as(Caller.ADMIN), sim.scheduler(), "websites", MigrationScope.NONE);
+        var migration = new MetadataMigration(
+                server.as(Caller.ADMIN),
+                sim.scheduler(),
+                "websites",
+                MigrationScope.NONE,
+                new InstalledCrds(server.as(Caller.ADMIN), sim.scheduler(), List.of()));
 
         assertThat(migration.run(crd, true)).isTrue();
 

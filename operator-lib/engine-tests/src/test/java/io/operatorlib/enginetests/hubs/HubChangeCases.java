@@ -23,6 +23,9 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -32,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +66,10 @@ abstract class HubChangeCases {
 
     HubChangeCases(String group) {
         notes = new Notes(group);
+    }
+
+    public HubChangeCases site() {
+        return this;
     }
 
     abstract KubeApi api();
@@ -274,12 +282,34 @@ abstract class HubChangeCases {
         client().create(KindRef.of(notes.v1()), "default", note, "user");
     }
 
-    private static ResourceKey key(String name) {
+    static ResourceKey key(String name) {
         return new ResourceKey("default", name);
     }
 
     String read(Kind<?, ?> version, String name, String... path) {
         return Json.text(client().get(KindRef.of(version), key(name)), path);
+    }
+
+    String print(String name) {
+        return client().get(KindRef.of(notes.v1()), key(name)).toString();
+    }
+
+    void patch(String name, String json) {
+        client().mergePatch(KindRef.of(notes.v1()), key(name), Json.parse(json), "user");
+    }
+
+    static UnaryOperator<KubeApi> forbid(Predicate<String> paths) {
+        return api -> new KubeApi() {
+            @Override
+            public ApiResponse send(ApiRequest request) {
+                return paths.test(request.path()) ? ApiResponse.of(403, "{}") : api.send(request);
+            }
+
+            @Override
+            public ApiWatch watch(ApiRequest request) {
+                return api.watch(request);
+            }
+        };
     }
 
     void register(Crd crd) throws InterruptedException {

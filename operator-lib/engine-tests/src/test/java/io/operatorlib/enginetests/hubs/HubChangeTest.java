@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HubChangeTest extends HubChangeCases {
+class HubChangeTest extends HubChangeCases implements HoldCases {
     private static final String REFUSAL = "{\"kind\":\"Status\",\"message\":\"v1 is deprecated\"}";
 
     private final Sim sim = Sim.seeded(1);

@@ -2,17 +2,17 @@ package io.operatorlib.internal.engine.dryrun;
 
 import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
-import io.operatorlib.conversion.Conversion;
-import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.CrdRegistration;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.ImperativeReconciler;
+import io.operatorlib.internal.engine.crds.CrdRegistration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Shows what an operator would do now. Its engine runs with a {@link DryRunKubeApi}, and with handlers that only
@@ -27,15 +27,17 @@ public final class DryRun {
 
     private final DryRunKubeApi api;
     private final List<String> actions = new ArrayList<>();
+    private final Set<String> held = new ConcurrentSkipListSet<>();
     private final Engine engine;
+    private final Rules rules;
 
     public DryRun(
             String name,
             List<Controller<?, ?>> controllers,
-            List<Crd> crds,
-            List<Conversion<?, ?>> conversions,
+            CrdRegistration crds,
             EngineSettings settings,
             OperatorEnvironment environment) {
+        this.rules = settings.rules();
         this.api = new DryRunKubeApi(environment.kubeApi());
         List<Controller<?, ?>> recording = new ArrayList<>();
         for (Controller<?, ?> controller : controllers) {
@@ -48,9 +50,8 @@ public final class DryRun {
                 name,
                 recording,
                 settings,
-                new CrdRegistration(List.of(), name, CrdPolicy.CHECK, crd -> crd),
+                crds,
                 OperatorEnvironment.of(api, environment.scheduler()).meterRegistry(environment.meterRegistry()));
-        engine.guardSpecs(crds, conversions);
     }
 
     private <S, T> Controller<S, T> recording(Controller<S, T> controller) {
@@ -68,7 +69,7 @@ public final class DryRun {
      * @return the changes as a diff; the last line says whether the time was too short
      */
     public String run(Duration atMost) throws InterruptedException {
-        boolean complete = engine.once().join(atMost);
+        boolean complete = engine.once(held::add).join(atMost);
         boolean unused = engine.stop(STOP);
         return text(complete);
     }
@@ -81,6 +82,9 @@ public final class DryRun {
         });
         synchronized (actions) {
             actions.forEach(action -> text.append("ACT ").append(action).append('\n'));
+        }
+        if (!text.isEmpty() || rules.alwaysListsHolds()) {
+            held.forEach(hold -> text.append("HOLD ").append(hold).append('\n'));
         }
         if (text.isEmpty() && complete) {
             text.append("nothing would be done\n");

@@ -38,7 +38,11 @@ final class DryRunKubeApi implements KubeApi {
         ApiResponse response = api.send(request.with("dryRun", "All"));
         String text = response.text();
         if (response.ok()) {
-            note(request, change(request, before, Json.parse(text)));
+            List<String> lines = change(request, before, Json.parse(text));
+            // the empty patch with which the operator checks a resource is no write
+            if (!lines.isEmpty() || !request.query().containsKey("dryRun")) {
+                note(request, lines);
+            }
         } else {
             var refusal = ApiException.of(request, response.status(), response.headers(), text);
             // an Event that was emitted before is not written again, and one that the core API forbids

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdChange;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
@@ -12,7 +13,6 @@ import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.LostFields;
-import io.operatorlib.internal.schema.StorageDiff;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -124,26 +124,17 @@ public final class ReleaseCheck {
         }
         return Optional.of("cannot replace its revision " + earlier.number() + ":\n"
                 + breaking.stream().map(change -> "  " + change + "\n").collect(Collectors.joining())
-                + "What to do: " + advise(earlier, breaking));
+                + "What to do: " + advise(earlier, installed.toString()));
     }
 
     /** The revisions are compared from the latest one down, so all after the refused one have passed. */
-    private String advise(Revision refused, List<CrdChange> breaking) {
+    private String advise(Revision refused, String installed) {
         return recorded.stream()
                 .map(Revision::number)
                 .filter(number -> number > refused.number() && number < now.number())
                 .min(Long::compare)
                 .map(number -> "add .upgradesFrom(" + number + "), and tell your users to install that revision first")
-                .orElse(adviseChange(breaking) + ifUnreleased(refused));
-    }
-
-    private static String adviseChange(List<CrdChange> breaking) {
-        if (breaking.stream().anyMatch(StorageDiff::needsConversion)) {
-            return StorageDiff.advise(breaking);
-        }
-        return breaking.stream().allMatch(StorageDiff::isDroppable)
-                ? "keep what that revision allows, convert to a new version, or name the fields that may be lost in Crd.dropping"
-                : "keep what that revision allows, or convert to a new version";
+                .orElse(new CrdInternals(crd).advise(installed) + ifUnreleased(refused));
     }
 
     /** Today's CRD with the versions and the hub of a revision that has no manifest. */

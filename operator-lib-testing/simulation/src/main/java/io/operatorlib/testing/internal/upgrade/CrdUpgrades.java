@@ -7,7 +7,6 @@ import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.KindSchema;
@@ -19,8 +18,6 @@ import java.util.Optional;
 
 /** Finds out whether the CRDs of today's release replace the recorded ones. */
 final class CrdUpgrades {
-    private static final KindRef CRDS = KindRef.assumed("apiextensions.k8s.io/v1", StoredState.CRD);
-
     private final KubeClient admin;
     private final StoredState state;
     private final List<JsonObject> todays;
@@ -75,7 +72,8 @@ final class CrdUpgrades {
 
     /** An operator that has moved the hub leaves the conditions of the former one as they were. */
     private JsonObject keepHubConditions(JsonObject crd) {
-        var installed = new CrdManifest(admin.find(CRDS, Json.key(crd)).orElse(crd));
+        var installed =
+                new CrdManifest(admin.find(CrdManifest.KIND, Json.key(crd)).orElse(crd));
         var expected = new CrdManifest(crd.deepCopy());
         for (String version : expected.versions()) {
             if (KindSchema.losesHubConditions(installed.schema(version), expected.schema(version))) {
@@ -86,7 +84,7 @@ final class CrdUpgrades {
     }
 
     private Optional<JsonObject> findOutdated(JsonObject crd) {
-        return admin.find(CRDS, Json.key(crd))
+        return admin.find(CrdManifest.KIND, Json.key(crd))
                 .filter(live -> !FieldChanges.between(live, crd, "spec").isEmpty());
     }
 
@@ -101,7 +99,7 @@ final class CrdUpgrades {
         try {
             findOutdated(crd).ifPresent(live -> {
                 Json.object(live, "metadata").add("annotations", Json.object(crd, "metadata", "annotations"));
-                admin.replace(CRDS, Json.key(crd), Json.with(live, "spec", crd.get("spec")), "user");
+                admin.replace(CrdManifest.KIND, Json.key(crd), Json.with(live, "spec", crd.get("spec")), "user");
             });
             return Optional.empty();
         } catch (ApiException e) {

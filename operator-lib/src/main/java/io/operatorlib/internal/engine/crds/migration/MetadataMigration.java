@@ -1,9 +1,11 @@
-package io.operatorlib.internal.engine.versions;
+package io.operatorlib.internal.engine.crds.migration;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.engine.crds.InstalledCrds;
+import io.operatorlib.internal.engine.crds.RewriteCheck;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -13,6 +15,7 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.kube.PacedRequests;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -40,8 +43,6 @@ import org.slf4j.Logger;
  * <p><b>Limits.</b> Children are found only within the {@link MigrationScope}. What the operator may not list or patch is logged.
  */
 public final class MetadataMigration {
-    private static final KindRef CRDS = KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition");
-
     /** The time that several API servers may need until none accepts a write in a version that is no longer served. */
     private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(5);
 
@@ -56,8 +57,11 @@ public final class MetadataMigration {
     private final PacedRequests requests;
     private final String fieldManager;
     private final MigrationScope scope;
+    private final InstalledCrds crds;
 
-    public MetadataMigration(KubeApi api, Scheduler scheduler, String fieldManager, MigrationScope scope) {
+    public MetadataMigration(
+            KubeApi api, Scheduler scheduler, String fieldManager, MigrationScope scope, InstalledCrds crds) {
+        this.crds = crds;
         this.client = new KubeClient(api, new KindDiscovery(api, List.of()), any -> true);
         this.scheduler = scheduler;
         this.requests = new PacedRequests(scheduler);
@@ -72,7 +76,7 @@ public final class MetadataMigration {
      */
     public boolean run(Crd crd, boolean everywhere) throws InterruptedException {
         KindRef hub = KindRef.of(crd.kind());
-        Optional<JsonObject> live = requests.send(() -> readIfChanged(crd));
+        Optional<CrdManifest> live = requests.send(() -> crds.reread(hub).findIfChanged());
         if (live.isEmpty()) {
             return true;
         }
@@ -89,7 +93,7 @@ public final class MetadataMigration {
         if (everywhere && retired.anyListed()) {
             resources.add(ListQuery.all(hub));
         }
-        var check = new RewriteCheck(client, crd, live.get());
+        var check = new RewriteCheck(client, crd, live.get().json());
         boolean complete = true;
         for (ListQuery query : resources) {
             complete &= migrate(
@@ -121,9 +125,8 @@ public final class MetadataMigration {
         KindRef hub = KindRef.of(crd.kind());
         try {
             // objects that are stored in another version cannot be listed without the webhook
-            Optional<JsonObject> live = readIfChanged(crd)
-                    .filter(found ->
-                            Json.array(List.of(hub.version())).equals(Json.at(found, "status", "storedVersions")));
+            Optional<CrdManifest> live =
+                    crds.reread(hub).findIfChanged().filter(found -> found.storesOnly(hub.version()));
             if (live.isEmpty()) {
                 return;
             }
@@ -152,12 +155,11 @@ public final class MetadataMigration {
     }
 
     /** A new spoke is not served until every webhook converts it. That is no retirement, which begins with a deprecation. */
-    private static JsonObject serveWithheld(Crd crd, JsonObject live) {
-        JsonObject copy = live.deepCopy();
-        for (JsonObject version : Json.objects(copy, "spec", "versions")) {
-            String name = Json.text(version, "name");
-            if (!name.equals(crd.kind().version()) && crd.serves(name) && !Json.flag(version, "deprecated")) {
-                version.addProperty("served", true);
+    private static CrdManifest serveWithheld(Crd crd, CrdManifest live) {
+        var copy = new CrdManifest(live.json().deepCopy());
+        for (String name : copy.versions()) {
+            if (!name.equals(crd.kind().version()) && crd.serves(name) && !copy.isDeprecated(name)) {
+                copy.entry(name).addProperty("served", true);
             }
         }
         return copy;
@@ -171,19 +173,6 @@ public final class MetadataMigration {
             }
         });
         return keys;
-    }
-
-    /** A CRD that has never changed has retired nothing. */
-    private Optional<JsonObject> readIfChanged(Crd crd) {
-        try {
-            return client.find(CRDS, new ResourceKey("", crd.name()))
-                    .filter(live -> Json.number(0, live, "metadata", "generation") > 1);
-        } catch (ApiException e) {
-            if (e.code() == 403) {
-                return Optional.empty(); // the registration logs that
-            }
-            throw e;
-        }
     }
 
     private boolean migrate(

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.versions;
+package io.operatorlib.internal.engine.crds.migration;
 
 import io.operatorlib.Controller;
 import io.operatorlib.conversion.Conversion;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What an operator watches and converts. A migration lists the same objects as its caches, so the same roles suffice.
@@ -24,8 +25,9 @@ public record MigrationScope(
         List<Controller<?, ?>> controllers,
         List<String> namespaces,
         Map<String, String> namespaceLabels,
-        List<Conversion<?, ?>> conversions) {
-    public static final MigrationScope NONE = new MigrationScope(List.of(), List.of(), Map.of(), List.of());
+        Function<KindRef, Optional<Conversion<?, ?>>> conversions) {
+    public static final MigrationScope NONE =
+            new MigrationScope(List.of(), List.of(), Map.of(), hub -> Optional.empty());
 
     /** The watched namespaces; one empty name for all. */
     List<String> findNamespaces(KubeClient client) {
@@ -60,10 +62,8 @@ public record MigrationScope(
                 .toList();
     }
 
-    public Optional<Conversion<?, ?>> conversionOf(KindRef kind) {
-        return conversions.stream()
-                .filter(conversion -> KindRef.of(conversion.hub()).equals(kind))
-                .findFirst();
+    Optional<Conversion<?, ?>> conversionOf(KindRef hub) {
+        return conversions.apply(hub);
     }
 
     private List<Controller<?, ?>> controllersOf(KindRef kind) {

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.versions;
+package io.operatorlib.internal.engine.crds.migration;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine;
+package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
@@ -16,6 +16,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
@@ -42,10 +43,8 @@ import org.slf4j.Logger;
  * <p><b>Limits.</b> Missing fields are looked for only in the operator's own CRDs. A controller of another program's kind may
  * know more fields than it writes.
  */
-final class SchemaCheck {
+public final class SchemaCheck {
     private static final Logger LOG = Loggers.get(SchemaCheck.class);
-    private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/";
-
     /** Short, because a person applies the CRD and waits for the operator. */
     private static final Duration RETRY = Duration.ofSeconds(3);
 
@@ -53,6 +52,7 @@ final class SchemaCheck {
     private static final Duration STATUS_RETRY = Duration.ofSeconds(10);
 
     private final KubeClient client;
+    private final InstalledCrds crds;
     private final Scheduler scheduler;
     private final CrdRegistration registration;
     private final List<Controller<?, ?>> controllers;
@@ -60,10 +60,15 @@ final class SchemaCheck {
     /** The kinds whose CRDs lack fields of the status. */
     private final Set<Kind<?, ?>> outdated = new CopyOnWriteArraySet<>();
 
-    SchemaCheck(
-            KubeClient client, Scheduler scheduler, CrdRegistration registration, List<Controller<?, ?>> controllers) {
+    public SchemaCheck(
+            KubeClient client,
+            InstalledCrds crds,
+            Scheduler scheduler,
+            CrdRegistration registration,
+            List<Controller<?, ?>> controllers) {
         this.controllers = controllers;
         this.client = client;
+        this.crds = crds;
         this.scheduler = scheduler;
         this.registration = registration;
     }
@@ -73,7 +78,7 @@ final class SchemaCheck {
      *
      * @param problem receives the reason for the wait, and an empty text at its end
      */
-    JavaNames await(Consumer<String> problem) throws InterruptedException {
+    public JavaNames await(Consumer<String> problem) throws InterruptedException {
         String last = "";
         while (true) {
             try {
@@ -95,12 +100,12 @@ final class SchemaCheck {
         }
     }
 
-    boolean lacksStatusFields() {
+    public boolean lacksStatusFields() {
         return !outdated.isEmpty();
     }
 
     /** Reports each kind whose CRD gets its missing fields, and ends after the last one. */
-    void followStatusFields(BooleanSupplier running, Consumer<Kind<?, ?>> completed) {
+    public void followStatusFields(BooleanSupplier running, Consumer<Kind<?, ?>> completed) {
         try {
             while (lacksStatusFields() && running.getAsBoolean()) {
                 scheduler.sleep(STATUS_RETRY);
@@ -216,16 +221,16 @@ final class SchemaCheck {
         // the generated roles cover only the operator's own CRDs, and a refused request fails users' tests of their
         // roles
         var permission = new RequiredPermission(
-                "apiextensions.k8s.io",
-                "customresourcedefinitions",
+                CrdManifest.KIND.group(),
+                CrdManifest.KIND.plural(),
                 crdName(kind),
                 "get",
                 "",
                 RequiredPermission.Need.AT_TIMES);
-        return Optional.of(CRDS + crdName(kind))
-                .filter(path -> own || AccessCheck.isGranted(client, permission, ""))
-                .flatMap(this::read)
-                .map(crd -> InstalledSchema.inCrd(kind, crd))
+        return Optional.of(KindRef.of(kind))
+                .filter(any -> own || AccessCheck.isGranted(client, permission, ""))
+                .flatMap(readable -> crds.reread(readable).find())
+                .map(crd -> InstalledSchema.inCrd(kind, crd.json()))
                 .or(() -> read("/openapi/v3/apis/" + kind.apiVersion()).flatMap(document -> findSchema(kind, document)))
                 .orElseGet(() -> {
                     LOG.warn("the installed schema cannot be read, and is taken to be the generated one kind={}", kind);

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.guard;
+package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.guard;
+package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -6,11 +6,10 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.DroppedFields;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,15 +31,14 @@ import org.jspecify.annotations.Nullable;
  * condition {@code Reconciled}: the status is the one place that every operator may write, and here it can only prevent writes.
  * Under a CRD that the process could not read, a loss is noticed only if the spec was not edited.
  */
-public final class SpecGuard {
-    private static final KindRef CRDS =
-            new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
+final class SpecGuard {
     private static final String STEP = "Observe";
 
     /** Keeps a message readable if each item of a long list has the field. */
     private static final int MAX_NAMED = 10;
 
-    private final KubeClient client;
+    private final InstalledCrds crds;
+    private final KindRef kind;
     private final JsonObject own;
     private final long revision;
     private final String version;
@@ -74,19 +72,15 @@ public final class SpecGuard {
     private record Held(Edit edit, List<String> fields) {}
 
     /** @param own the manifest of the operator's CRD */
-    public SpecGuard(KubeClient client, JsonObject own, String version, @Nullable Conversion<?, ?> conversion) {
-        this.client = client;
+    SpecGuard(InstalledCrds crds, KindRef kind, JsonObject own, @Nullable Conversion<?, ?> conversion) {
+        this.crds = crds;
+        this.kind = kind;
         this.own = own;
         this.revision = SchemaRevision.of(own);
-        this.version = version;
+        this.version = kind.version();
         this.schema = SpecSchema.of(own, version);
         this.conversion = conversion;
-        this.history = new CrdHistory(version);
-    }
-
-    /** Takes note of the installed CRD. */
-    public void observe(JsonObject installed) {
-        history.add(installed);
+        this.history = crds.recordHistory(kind);
     }
 
     /**
@@ -94,14 +88,14 @@ public final class SpecGuard {
      *
      * @param listed the resources, as they were listed under the complete CRD
      */
-    public void recordLosses(Function<ResourceKey, Optional<JsonObject>> listed) {
+    void recordLosses(Function<ResourceKey, Optional<JsonObject>> listed) {
         accepted.forEach((key, before) -> listed.apply(key)
                 .filter(resource -> Json.uid(resource).equals(before.edit().uid()))
                 .ifPresent(resource -> recordLoss(before, resource)));
     }
 
     /** Returns why the resource must not be reconciled. Reads the installed CRD if a new spec has unknown or fewer fields. */
-    public Optional<Failure> check(JsonObject resource) {
+    Optional<Failure> check(JsonObject resource) {
         ResourceKey key = Json.key(resource);
         JsonObject spec = Json.object(resource, "spec");
         var now = new Accepted(Edit.of(resource), spec.toString(), history.generation());
@@ -114,7 +108,7 @@ public final class SpecGuard {
         } else {
             if (!schema.findLost("spec", Json.parse(before.spec()), spec, SpecSchema.NONE)
                     .isEmpty()) {
-                var unused = readCrd(); // the event about the resource may have overtaken the one about its CRD
+                var unused = crds.reread(kind); // the event about the resource may have overtaken the one about its CRD
             }
             recordLoss(before, resource);
             failure = Optional.ofNullable(withLostFields.get(key)).map(SpecGuard::reportLoss);
@@ -154,19 +148,17 @@ public final class SpecGuard {
     /** The missing fields that a CRD has lacked by mistake. A user has removed the others, or they had a default that has changed. */
     private List<String> findPruned(Accepted before, Edit edit, JsonObject spec) {
         JsonElement former = Json.parse(before.spec());
-        var newer = history.latest().filter(crd -> crd.revision() > revision);
-        if (newer.isPresent()) {
-            schema.removeDropped(".spec", former, newer.get().dropped());
-        }
+        findNewer().ifPresent(newer -> schema.removeDropped(".spec", former, DroppedFields.in(newer.json())));
         var pruned = new ArrayList<String>();
         for (SpecSchema installed : history.since(before.crdGeneration())) {
             pruned.addAll(schema.findLost("spec", former, spec, installed));
         }
         if (before.edit().equals(edit) && history.hasGapSince(before.crdGeneration())) {
+            JsonElement declared = former;
             for (SpecSchema installed : history.since(0)) {
-                former = installed.removeUndeclared(former);
+                declared = installed.removeUndeclared(declared);
             }
-            pruned.addAll(schema.findLost("spec", former, spec, SpecSchema.NONE));
+            pruned.addAll(schema.findLost("spec", declared, spec, SpecSchema.NONE));
         }
         return pruned;
     }
@@ -179,8 +171,7 @@ public final class SpecGuard {
             return Optional.empty();
         }
         boolean reported = findReport(resource, held.edit()).isPresent();
-        if (!held.edit().equals(edit)
-                && (reported || readCrd().map(this::isNewer).orElse(true))) {
+        if (!held.edit().equals(edit) && (reported || crds.reread(kind).mayBeNewerThan(revision))) {
             return Optional.empty();
         }
         var lost = new Held(edit, held.fields());
@@ -222,12 +213,11 @@ public final class SpecGuard {
         String annotation =
                 conversion == null ? Json.text(own, "spec", "group") + "/conversion-data" : conversion.annotation();
         String preserved = Json.text(resource, "metadata", "annotations", annotation);
-        if (!preserved.isEmpty() && history.latest().isEmpty()) {
-            var unused = readCrd();
+        if (!preserved.isEmpty() && crds.current(kind).find().isEmpty()) {
+            var unused = crds.reread(kind);
         }
-        return history.latest()
-                .filter(crd -> crd.revision() > revision)
-                .map(CrdHistory.Installed::storageVersion)
+        return findNewer()
+                .map(CrdManifest::storage)
                 .filter(stored ->
                         !new CrdManifest(own).versions().contains(stored) && preserved.contains('"' + stored + "\":{"))
                 .map(stored -> Failure.untilChanged(
@@ -245,21 +235,19 @@ public final class SpecGuard {
                 && (spec.isEmpty() || schema.findUnknown("spec", spec, schema).isEmpty())) {
             return Optional.empty();
         }
-        Optional<JsonObject> read = readCrd();
-        if (read.isPresent() && !isNewer(read.get())) {
+        InstalledCrd read = crds.reread(kind);
+        if (!read.mayBeNewerThan(revision)) {
             return Optional.empty();
         }
-        JsonObject installed = read.orElseGet(JsonObject::new); // without the CRD, every unknown field counts
+        JsonObject installed = read.find().map(CrdManifest::json).orElseGet(JsonObject::new);
         var unknown = new ArrayList<>(schema.findUnknown("spec", spec, SpecSchema.of(installed, version)));
-        if (conversion != null
-                && read.isPresent()
-                && !new CrdManifest(installed).storage().equals(version)) {
+        if (conversion != null && !read.mayStore(version)) {
             unknown.replaceAll(path -> path + " in " + version); // the stored version may not show the field
         }
         var unseen = new LinkedHashSet<String>();
         for (StoredVersion spoke : spokes) {
             String name = spoke.kind().version();
-            if (read.isEmpty() || new CrdManifest(installed).storage().equals(name)) {
+            if (read.mayStore(name)) {
                 unknown.addAll(spoke.findUnknown(SpecSchema.of(own, name), SpecSchema.of(installed, name)));
                 unseen.addAll(spoke.findUnconverted(SpecSchema.of(installed, name)));
             }
@@ -282,32 +270,16 @@ public final class SpecGuard {
         if (by == null || Json.at(resource, "metadata", "annotations", by.annotation()) == null) {
             return List.of();
         }
+        InstalledCrd installed = crds.current(kind);
         return by.spokes().stream()
                 .filter(spoke -> !spoke.version().equals(version))
-                .filter(spoke -> history.latest()
-                        .map(crd -> crd.revision() > revision
-                                && crd.storageVersion().equals(spoke.version()))
-                        .orElse(true))
+                .filter(spoke -> installed.mayBeNewerThan(revision) && installed.mayStore(spoke.version()))
                 .flatMap(spoke -> StoredVersion.of(by, spoke, resource).stream())
                 .toList();
     }
 
-    private boolean isNewer(JsonObject installed) {
-        return SchemaRevision.of(installed) > revision;
-    }
-
-    /** The installed CRD; empty if the operator may not read it. */
-    private Optional<JsonObject> readCrd() {
-        try {
-            JsonObject installed = client.get(CRDS, Json.key(own));
-            history.add(installed);
-            return Optional.of(installed);
-        } catch (ApiException e) {
-            if (e.code() != 403) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+    private Optional<CrdManifest> findNewer() {
+        return crds.current(kind).find().filter(crd -> crd.revision() > revision);
     }
 
     private static String name(List<String> fields) {
@@ -316,7 +288,7 @@ public final class SpecGuard {
                 : String.join(", ", fields.subList(0, MAX_NAMED)) + " and " + (fields.size() - MAX_NAMED) + " more";
     }
 
-    public void forget(ResourceKey key) {
+    void forget(ResourceKey key) {
         accepted.remove(key);
         withLostFields.remove(key);
         withUnknownFields.remove(key);

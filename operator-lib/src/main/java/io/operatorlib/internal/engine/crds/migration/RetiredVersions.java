@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.versions;
+package io.operatorlib.internal.engine.crds.migration;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -8,6 +8,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.schema.CrdManifest;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param crd as the API server has it
  */
 record RetiredVersions(
-        KindRef hub, JsonObject crd, @Nullable Conversion<?, ?> conversion) {
+        KindRef hub, CrdManifest crd, @Nullable Conversion<?, ?> conversion) {
     private static final String API_VERSION = "apiVersion";
 
     /** Tells whether the CRD lists a version that it does not serve. */
     boolean anyListed() {
-        return Json.objects(crd, "spec", "versions").stream().anyMatch(version -> !Json.flag(version, "served"));
+        return !crd.served().equals(crd.versions());
     }
 
     boolean include(String apiVersion) {
@@ -31,10 +32,7 @@ record RetiredVersions(
     }
 
     private JsonObject version(String apiVersion) {
-        return Json.objects(crd, "spec", "versions").stream()
-                .filter(version -> apiVersion.equals(hub.group() + "/" + Json.text(version, "name")))
-                .findFirst()
-                .orElseGet(JsonObject::new);
+        return crd.entry(apiVersion.substring(apiVersion.indexOf('/') + 1));
     }
 
     boolean inManagedFields(JsonObject resource) {

@@ -1,13 +1,8 @@
-package io.operatorlib.internal.engine.guard;
+package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
-import io.operatorlib.internal.schema.CrdManifest;
-import io.operatorlib.internal.schema.DroppedFields;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** The schemas that one version of a CRD has had while this process ran, by the generation of the CRD. */
@@ -16,12 +11,10 @@ final class CrdHistory {
     private static final int MAX_GENERATIONS = 64;
 
     private final String version;
-    private final TreeMap<Long, Installed> generations = new TreeMap<>();
+    private final TreeMap<Long, SpecSchema> generations = new TreeMap<>();
     private String uid = "";
+    private String lastRead = "";
     private long first;
-
-    /** One generation of the CRD. */
-    record Installed(long revision, String storageVersion, SpecSchema schema, DroppedFields dropped) {}
 
     CrdHistory(String version) {
         this.version = version;
@@ -34,11 +27,13 @@ final class CrdHistory {
             uid = Json.uid(crd);
             first = generation;
         }
+        if (generations.containsKey(generation) && Json.resourceVersion(crd).equals(lastRead)) {
+            return;
+        }
+        lastRead = Json.resourceVersion(crd);
         SpecSchema read = SpecSchema.of(crd, version);
         SpecSchema shared = since(0).stream().filter(read::equals).findFirst().orElse(read);
-        generations.put(
-                generation,
-                new Installed(SchemaRevision.of(crd), new CrdManifest(crd).storage(), shared, DroppedFields.in(crd)));
+        generations.put(generation, shared);
         if (generations.size() > MAX_GENERATIONS) {
             generations.pollFirstEntry();
         }
@@ -49,15 +44,9 @@ final class CrdHistory {
         return generations.isEmpty() ? 0 : generations.lastKey();
     }
 
-    synchronized Optional<Installed> latest() {
-        return Optional.ofNullable(generations.lastEntry()).map(Map.Entry::getValue);
-    }
-
     /** The schemas of a generation and of the later ones. */
     synchronized List<SpecSchema> since(long generation) {
-        return generations.tailMap(generation).values().stream()
-                .map(Installed::schema)
-                .toList();
+        return List.copyOf(generations.tailMap(generation).values());
     }
 
     /** Tells whether {@link #since} may lack a schema. */

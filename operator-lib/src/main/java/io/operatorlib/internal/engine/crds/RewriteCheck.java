@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.versions;
+package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
@@ -99,7 +99,7 @@ public final class RewriteCheck {
     }
 
     /** The same for a CRD without a webhook; empty for one that has a webhook. */
-    Optional<String> findObstacleWithoutWebhook(ResourceKey key) {
+    public Optional<String> findObstacleWithoutWebhook(ResourceKey key) {
         return live.hasWebhook() ? Optional.empty() : findUnreadable().or(() -> findPruned(key));
     }
 

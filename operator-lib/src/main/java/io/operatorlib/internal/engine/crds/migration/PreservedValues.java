@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.versions;
+package io.operatorlib.internal.engine.crds.migration;
 
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonArray;
@@ -9,13 +9,13 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.crds.InstalledCrds;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.schema.CrdManifest;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,7 +36,6 @@ import java.util.stream.IntStream;
  * <p><b>Limits.</b> After a crash between the two patches, {@link #MANAGER} manages the patched fields.
  */
 public final class PreservedValues {
-    private static final KindRef CRDS = KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition");
     private static final String MANAGER = "operatorlib-conversion";
 
     /** By validation, admission or permissions. The same patch would be refused again. */
@@ -46,6 +45,7 @@ public final class PreservedValues {
     private static final int CONFLICTS = 5;
 
     private final Writer writer;
+    private final InstalledCrds crds;
     private final KubeClient client;
 
     /** A fingerprint of the spec and the annotation that were last looked at, so that a converged resource costs nothing. */
@@ -54,7 +54,8 @@ public final class PreservedValues {
     /** The resources as they were before a patch whose fields have not been given back yet, with the resource version after it. */
     private final Map<ResourceKey, JsonObject> unrestored = new ConcurrentHashMap<>();
 
-    public PreservedValues(Writer writer) {
+    public PreservedValues(Writer writer, InstalledCrds crds) {
+        this.crds = crds;
         this.writer = writer;
         this.client = writer.client();
     }
@@ -79,7 +80,7 @@ public final class PreservedValues {
         boolean outdated = false;
         try {
             outdated = !makePatch(conversion, cached).isEmpty()
-                    && storesHub(conversion)
+                    && crds.reread(target.kind()).mayStore(target.kind().version())
                     && move(attempt, target, conversion, Json.uid(cached));
         } catch (ConversionException e) {
             warn(attempt, conversion, String.valueOf(e.getMessage()));
@@ -94,21 +95,6 @@ public final class PreservedValues {
         JsonObject patch = Json.diff(resource, Json.parse(conversion.refresh(resource.toString())));
         patch.remove("status"); // the reconciler writes it
         return patch;
-    }
-
-    /** False after a rollback to an earlier hub. The webhook then converts each resource that the operator reads. */
-    private boolean storesHub(Conversion<?, ?> conversion) {
-        var hub = conversion.hub();
-        try {
-            return new CrdManifest(client.get(CRDS, new ResourceKey("", hub.plural() + "." + hub.group())))
-                    .storage()
-                    .equals(hub.version());
-        } catch (ApiException e) {
-            if (e.code() != 403) {
-                throw e;
-            }
-            return true;
-        }
     }
 
     private boolean move(ReconcileAttempt attempt, ObjectRef target, Conversion<?, ?> conversion, String uid) {

@@ -1,0 +1,26 @@
+package io.operatorlib.crd;
+
+import io.operatorlib.internal.InternalApi;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.Advice;
+import java.util.List;
+
+/**
+ * What the engine and the test kit need of a {@link Crd}, beyond its public methods. Manifests are in JSON.
+ *
+ * @hidden
+ */
+@InternalApi(stable = false)
+public record CrdInternals(Crd crd) {
+    /** What the author can do about the changes for which the start would refuse to replace an installed CRD. */
+    public String advise(String installed) {
+        var live = new LiveCrd(Json.parse(installed));
+        return new Advice(live.findChangesTo(crd)).forAuthor();
+    }
+
+    /** The fields of the spec that each write under an installed CRD would remove. */
+    public List<String> findSpecFieldsMissingIn(String installed) {
+        var live = new LiveCrd(Json.parse(installed));
+        return live.findMissingSpecFields(crd.withNamesOf(live));
+    }
+}

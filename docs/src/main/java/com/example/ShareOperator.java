@@ -41,6 +41,7 @@ public final class ShareOperator {
     public static void main(String[] args) {
         var server = ExternalSystem.of(SHARE, "example.com/files", ShareOperator::prefix)
                 .kind(FOLDER, new FileServer(Path.of("target/server")))
+                .listingDelay(Duration.ofMillis(200)) // a network file system may show a change late
                 .interval(Duration.ofSeconds(2));
         Operator.named("share-operator")
                 .defaults(Defaults.V0_4)

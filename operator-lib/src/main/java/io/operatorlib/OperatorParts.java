@@ -5,6 +5,7 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.ServedOperator;
 import io.operatorlib.internal.access.CleanupAccess;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +61,36 @@ abstract class OperatorParts {
 
     abstract List<Crd> addedCrds();
 
-    /** The CRDs with what the {@link #rules} add to them. */
+    /** The CRDs with what the {@link #rules}, the controllers and the conversions add to them. */
     List<Crd> crds() {
-        return rules().numbersCrds()
-                ? addedCrds().stream().map(Crd::withDefaultRevision).toList()
-                : addedCrds();
+        return addedCrds().stream()
+                .map(crd -> rules().numbersCrds() ? crd.withDefaultRevision() : crd)
+                .map(crd -> crd.versions().size() == 1
+                        ? crd
+                        : new CrdInternals(crd)
+                                .withUse(computesStatus(KindRef.of(crd.kind())), findConversionTo(crd.kind())))
+                .toList();
+    }
+
+    /** A plain status, and that of an imperative reconciler, may hold values that exist nowhere else. */
+    private boolean computesStatus(KindRef kind) {
+        var own = controllers().stream()
+                .filter(each -> KindRef.of(each.kind()).equals(kind))
+                .toList();
+        return own.stream().anyMatch(each -> each.kind().status() != Void.class)
+                && own.stream().noneMatch(each -> each.reconciler() instanceof ImperativeReconciler)
+                && options().stream()
+                        .noneMatch(each ->
+                                each.kind().equals(kind) && each.flags().contains(EngineSettings.Flag.PLAIN_STATUS));
+    }
+
+    private Optional<UnaryOperator<String>> findConversionTo(Kind<?, ?> hub) {
+        return conversions().stream()
+                .filter(each -> each.hub().group().equals(hub.group())
+                        && each.hub().kind().equals(hub.kind())
+                        && each.versions().contains(hub.version()))
+                .findFirst()
+                .map(each -> object -> each.convert(object, hub.version()));
     }
 
     @Value.Default

@@ -7,6 +7,7 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.crd.MaxLength;
 import io.operatorlib.docs.GreetingOperator.GreetingSpec;
 import io.operatorlib.docs.GreetingOperator.GreetingStatus;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,9 @@ final class OldVersion {
         var conversion = Conversion.hub(OLD).spoke(GreetingOperator.GREETING, OldVersion::fromHub, OldVersion::toHub);
         return Operator.named("greeting-operator")
                 .defaults(Defaults.V0_4)
-                .crd(Crd.hub(OLD).revision(2).spoke(CrdVersion.of(GreetingOperator.GREETING)))
+                .crd(Crd.hub(OLD)
+                        .revision(2)
+                        .spoke(CrdVersion.of(GreetingOperator.GREETING).unserved()))
                 .webhookServer(
                         ConversionServer.behindService("greeting-operator").converting(conversion));
     }
@@ -63,5 +66,15 @@ final class OldVersion {
 
     // region dropping
     static final Crd WITHOUT_SIGNATURE = Crd.hub(UNSIGNED).revision(2).dropping(".spec.signature");
+    // endregion
+
+    record ShortGreeting(
+            @MaxLength(140) String message, @Nullable String signature) {}
+
+    static final Kind<ShortGreeting, GreetingStatus> SHORT =
+            Kind.of("demo.operatorlib.io", "v1alpha1", "Greeting", ShortGreeting.class, GreetingStatus.class);
+
+    // region narrowing
+    static final Crd SHORTER = Crd.hub(SHORT).revision(2).acceptNarrowing(2);
     // endregion
 }

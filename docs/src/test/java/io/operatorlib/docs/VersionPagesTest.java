@@ -42,6 +42,15 @@ class VersionPagesTest {
     }
 
     @Test
+    void theValidationIsNarrowed() throws IOException {
+        verify(with(Crd.hub(OldVersion.OLD).revision(1)));
+
+        assertFailsAsOn("evolve-safely", with(Crd.hub(OldVersion.SHORT).revision(2)));
+
+        release(with(OldVersion.SHORTER));
+    }
+
+    @Test
     void aVersionIsRetired() throws IOException {
         verify(with(Definitions.BOTH));
         release(Definitions.installedByHelm());

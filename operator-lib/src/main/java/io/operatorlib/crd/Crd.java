@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.InstalledSchema;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +143,9 @@ public final class Crd {
      * Adds a <i>spoke</i>: a version that clients can use, but in which nothing is stored. If its fields differ from
      * the hub's, the operator also needs a {@code Conversion}, or the API server drops those fields.
      *
+     * <p>Columns, scale and rules that you set on the CRD belong to the hub. kubectl prefers the newest served version, so release
+     * a future hub {@linkplain CrdVersion#unserved unserved}.
+     *
      * <p>The schema is generated from the version's types. A spec is optional unless the version is
      * {@link CrdVersion#strict}. If the status type has conditions, their schema follows that type. If the version has
      * been the hub of the installed CRD, the conditions keep their installed schema instead.
@@ -235,6 +240,24 @@ public final class Crd {
      */
     public Crd upgradesFrom(int revision) {
         return with(settings.withOldestRevision(checkRevision(revision)));
+    }
+
+    /**
+     * Accepts that this {@linkplain #revision revision} allows fewer values than the one before: by a rule, a bound, a pattern, an enum
+     * or a required field. The build and the start refuse such a change without this call, and print the call.
+     *
+     * <pre>{@code
+     * Crd.hub(SHOP).revision(5).acceptNarrowing(5)
+     * }</pre>
+     *
+     * <p>Stored objects keep their values, and the leader logs those that have become invalid. A removed field or another type is still
+     * refused. Keep the call in later releases, for users who skip this one; it accepts no change of a later revision.
+     *
+     * @param revision for a CRD without revisions, a higher number than in the last release
+     * @throws IllegalArgumentException if the number is not positive
+     */
+    public Crd acceptNarrowing(int revision) {
+        return with(settings.withAcceptedNarrowing(Math.max(checkRevision(revision), settings.acceptedNarrowing())));
     }
 
     /**
@@ -431,7 +454,7 @@ public final class Crd {
             return this;
         }
         var installed = new CrdManifest(live.json());
-        var own = new CrdManifest(tree());
+        var own = manifest();
         List<CrdVersion> spokes = settings.spokes().stream()
                 .map(spoke -> {
                     String version = spoke.kind().version();
@@ -441,6 +464,22 @@ public final class Crd {
                 })
                 .toList();
         return spokes.equals(settings.spokes()) ? this : with(settings.withSpokes(spokes));
+    }
+
+    /** This CRD with what only its operator knows. The manifest is the same. */
+    Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
+        Crd used = with(settings.withComputedStatus(computedStatus).withToHub(toHub));
+        used.tree = sharedTree();
+        return used;
+    }
+
+    CrdSettings settings() {
+        return settings;
+    }
+
+    /** The manifest, which the caller must not change. */
+    CrdManifest manifest() {
+        return new CrdManifest(sharedTree());
     }
 
     boolean adopts() {
@@ -462,16 +501,20 @@ public final class Crd {
 
     /** The manifest in JSON: identical, byte for byte, for the same types. */
     public String json() {
-        return tree().toString();
+        return sharedTree().toString();
     }
 
     JsonObject tree() {
+        return sharedTree().deepCopy();
+    }
+
+    private JsonObject sharedTree() {
         JsonObject known = tree;
         if (known == null) {
             known = derived();
             tree = known;
         }
-        return known.deepCopy();
+        return known;
     }
 
     private JsonObject derived() {
@@ -498,6 +541,9 @@ public final class Crd {
                             .collect(Collectors.joining(",")));
             annotations.addProperty("kustomize.toolkit.fluxcd.io/prune", "disabled");
             annotations.addProperty("helm.sh/resource-policy", "keep");
+        }
+        if (settings.acceptedNarrowing() != SchemaRevision.NONE) {
+            annotations.addProperty(AcceptedNarrowing.ANNOTATION, String.valueOf(settings.acceptedNarrowing()));
         }
         if (!settings.dropped().isEmpty()) {
             annotations.addProperty(DroppedFields.ANNOTATION, String.join(",", settings.dropped()));

@@ -2,8 +2,11 @@ package io.operatorlib.crd;
 
 import io.operatorlib.internal.InternalApi;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.Advice;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * What the engine and the test kit need of a {@link Crd}, beyond its public methods. Manifests are in JSON.
@@ -15,12 +18,26 @@ public record CrdInternals(Crd crd) {
     /** What the author can do about the changes for which the start would refuse to replace an installed CRD. */
     public String advise(String installed) {
         var live = new LiveCrd(Json.parse(installed));
-        return new Advice(live.findChangesTo(crd)).forAuthor();
+        return new Advice(live.manifest(), crd.manifest(), live.findChangesTo(crd)).forAuthor();
     }
 
     /** The fields of the spec that each write under an installed CRD would remove. */
     public List<String> findSpecFieldsMissingIn(String installed) {
         var live = new LiveCrd(Json.parse(installed));
         return live.findMissingSpecFields(crd.withNamesOf(live));
+    }
+
+    /** The CRD with what only its operator knows: see {@link CrdSettings}. */
+    public Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
+        return crd.withUse(computedStatus, toHub);
+    }
+
+    public boolean hasComputedStatus() {
+        return crd.settings().computedStatus();
+    }
+
+    /** The revision of {@link Crd#acceptNarrowing}; 0 without one. */
+    public long acceptedNarrowing() {
+        return AcceptedNarrowing.in(crd.manifest());
     }
 }

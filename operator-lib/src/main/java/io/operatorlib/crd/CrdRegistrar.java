@@ -24,6 +24,7 @@ import org.slf4j.Logger;
  *    ├─── of a newer release ──▶ serves our version? ── yes ────────┼─▶ wait for Established
  *    ├─── safe or risky changes ─────────▶ apply to what was read ──┘
  *    ├─── breaking changes, or a foreign CRD without a schema ─▶ refuse, with the reason
+ *    ├─── a new hub in which a resource cannot be read ────────▶ refuse, with its name
  *    └─── may not be read or written, or the policy is to check ─▶ is our version served? ── yes ──▶ done
  * </pre>
  *
@@ -178,6 +179,7 @@ public final class CrdRegistrar {
             return seen;
         }
         new ReplacementCheck(client, crd).check(live, changes);
+        new PromotionCheck(client.objects(), crd, live.manifest()).run();
         if (!report.changes(Impact.RISKY).isEmpty()) {
             LOG.warn(
                     "the CRD changes the meaning of stored objects crd={} changes=\"{}\"",

@@ -3,6 +3,7 @@ package io.operatorlib.crd;
 import io.operatorlib.internal.kube.SchemaRevision;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.immutables.value.Value;
 
 /** The configured values of a {@link Crd}. */
@@ -22,6 +23,20 @@ abstract class CrdSettings {
     abstract Optional<ConversionWebhook> conversion();
 
     abstract Optional<Release> release();
+
+    /** The operator's own conversion of an object in JSON to the hub. */
+    abstract Optional<UnaryOperator<String>> toHub();
+
+    /** Whether a controller of the operator computes the whole status anew. */
+    @Value.Default
+    boolean computedStatus() {
+        return false;
+    }
+
+    @Value.Default
+    int acceptedNarrowing() {
+        return SchemaRevision.NONE;
+    }
 
     @Value.Default
     int revision() {

@@ -123,7 +123,7 @@ public final class CrdVersion {
         return with(settings.withDeprecated(true).withWarning(warning));
     }
 
-    /** Stops serving the version. It stays in the CRD for objects that are still stored in it. */
+    /** Hides the version from clients: a new one until it becomes the hub, or an old one before it is removed. */
     public CrdVersion unserved() {
         return with(settings.withServed(false));
     }

@@ -3,8 +3,10 @@ package io.operatorlib.crd;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
+import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.SchemaChange;
 import java.util.Comparator;
 import java.util.List;
@@ -89,7 +91,16 @@ record LiveCrd(JsonObject json) {
 
     /** The changes by which a CRD would replace this one. */
     List<SchemaChange> findChangesTo(Crd crd) {
-        return CrdCompatibility.findChanges(json, crd.withNamesOf(this).withConditionsOf(this));
+        // a tool that applies an older CRD without annotations leaves the newer revision in place
+        boolean restores = crd.schemaRevision() != SchemaRevision.NONE
+                && manifest().revision() == crd.schemaRevision()
+                && AcceptedNarrowing.in(crd.manifest()) > 0;
+        return CrdCompatibility.findChanges(json, crd.withNamesOf(this).withConditionsOf(this)).stream()
+                .map(change -> change.excuseIf(restores && change.isNarrowing()))
+                .map(change -> change.excuseIf(crd.settings().computedStatus()
+                        && change.category() == SchemaChange.Category.LOST_IN_HUB
+                        && DroppedFields.STATUS.covers(change.path())))
+                .toList();
     }
 
     CrdManifest manifest() {

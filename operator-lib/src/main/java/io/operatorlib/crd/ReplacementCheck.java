@@ -67,18 +67,18 @@ final class ReplacementCheck {
         if (SchemaRevision.of(live.json()) < crd.oldestRevision() && crd.oldestRevision() < crd.schemaRevision()) {
             return "install revision " + crd.oldestRevision() + " first, and let its migrations complete";
         }
-        var advice = new Advice(breaking);
+        var advice = new Advice(live.manifest(), crd.manifest(), breaking);
         if (advice.needsConversion()) {
             return advice.forAuthor();
         }
         var manifest = new CrdManifest(live.json());
-        if (!new CrdManifest(crd.tree()).versions().containsAll(manifest.stored())) {
+        if (!crd.manifest().versions().containsAll(manifest.stored())) {
             return "run a release that has all of the versions " + manifest.stored()
                     + " until its storage migration is complete";
         }
-        return "add a version with the new shape and a conversion, and leave this one as it was. Or,"
+        return advice.withCalls("add a version with the new shape and a conversion, and leave this one as it was. Or,"
                 + " if nothing depends on what would break, apply the new CRD by hand: kubectl apply"
-                + " --server-side --force-conflicts -f (the policy PRINT prints it)";
+                + " --server-side --force-conflicts -f (the policy PRINT prints it)");
     }
 
     private String ifForeign(LiveCrd live) {
@@ -125,7 +125,7 @@ final class ReplacementCheck {
         var refused = new ArrayList<String>();
         try {
             client.objects().list(ListQuery.all(at), object -> {
-                var violations = SchemaObjections.to(object, schema);
+                var violations = SchemaObjections.toStored(object, schema);
                 if (!violations.isEmpty() && refused.size() <= MAX_NAMED) {
                     refused.add(refused.size() == MAX_NAMED ? "and more" : Json.key(object) + ": " + violations.get(0));
                 }
@@ -138,7 +138,7 @@ final class ReplacementCheck {
 
     /** The desired schema of a version, or that of the hub if the desired CRD lacks the version. */
     private JsonObject schema(String version) {
-        var desired = new CrdManifest(crd.tree());
+        var desired = crd.manifest();
         return desired.schema(desired.versions().contains(version) ? version : desired.storage());
     }
 }

@@ -14,7 +14,10 @@ public final class SchemaRevision {
 
     /** The revision in the manifest of a CRD; {@link #NONE} if it is missing or not a number. */
     public static long of(JsonObject crd) {
-        String text = Json.text(crd, "metadata", "annotations", ANNOTATION);
+        return parse(Json.text(crd, "metadata", "annotations", ANNOTATION));
+    }
+
+    public static long parse(String text) {
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : NONE;
     }
 }

@@ -1,9 +1,13 @@
 package io.operatorlib.internal.schema;
 
+import io.operatorlib.internal.kube.SchemaRevision;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What to do about the breaking changes of a CRD. The build and the start say the same. */
-public record Advice(List<SchemaChange> breaking) {
+/** What to do about the breaking changes from one CRD to another. The build and the start print the same calls. */
+public record Advice(CrdManifest before, CrdManifest after, List<SchemaChange> breaking) {
     public Advice {
         breaking = breaking.stream().filter(SchemaChange::isBreaking).toList();
     }
@@ -18,8 +22,73 @@ public record Advice(List<SchemaChange> breaking) {
         if (needsConversion()) {
             return "add a conversion between the versions" + (droppable ? dropping : "");
         }
-        return droppable
-                ? "keep what that revision allows, convert to a new version" + dropping
-                : "keep what that revision allows, or convert to a new version";
+        return withCalls(
+                droppable
+                        ? "keep what that revision allows, convert to a new version" + dropping
+                        : "keep what that revision allows, or convert to a new version");
+    }
+
+    /** A general advice, and then a line for each call that accepts changes. */
+    public String withCalls(String general) {
+        var text = new StringBuilder(general);
+        if (narrows()) {
+            long number = AcceptedNarrowing.propose(before, after);
+            text.append(".\nTo accept the narrower validation instead, add "
+                    + (needsRevision(number) ? ".revision(" + number + ")" : "") + ".acceptNarrowing(" + number + ")"
+                    + warnOfRootRule());
+        }
+        if (!listDroppable().isEmpty()) {
+            text.append(".\nTo give up the values of the removed fields, add .dropping(\""
+                    + String.join("\", \"", listDroppable()) + "\")");
+        }
+        return text.toString();
+    }
+
+    /** The annotations that accept changes of a file, each with its effect. */
+    public List<String> listAnnotations() {
+        var lines = new ArrayList<String>();
+        if (narrows()) {
+            long number = AcceptedNarrowing.propose(before, after);
+            lines.add("to accept the narrower validation, "
+                    + (needsRevision(number) ? "raise the revision to " + number + ", and " : "")
+                    + "set the annotation " + AcceptedNarrowing.ANNOTATION + ": \"" + number + '"' + warnOfRootRule());
+        }
+        if (!listDroppable().isEmpty()) {
+            lines.add("to give up the values of the removed fields, set the annotation " + DroppedFields.ANNOTATION
+                    + ": \""
+                    + Stream.concat(DroppedFields.in(after.json()).paths().stream(), listDroppable().stream())
+                            .collect(Collectors.joining(","))
+                    + '"');
+        }
+        return lines;
+    }
+
+    private boolean narrows() {
+        return breaking.stream().anyMatch(SchemaChange::isNarrowing);
+    }
+
+    private boolean needsRevision(long number) {
+        return after.revision() != SchemaRevision.NONE && after.revision() != number;
+    }
+
+    private List<String> listDroppable() {
+        return breaking.stream()
+                .filter(Advice::canDrop)
+                .map(SchemaChange::path)
+                .distinct()
+                .toList();
+    }
+
+    private static boolean canDrop(SchemaChange change) {
+        return change.isDroppable() && DroppedFields.isPath(change.path());
+    }
+
+    /** Kubernetes excuses an invalid value only while the place of its rule is unchanged, and every write changes the whole object. */
+    private String warnOfRootRule() {
+        return breaking.stream()
+                        .anyMatch(
+                                change -> change.isNarrowing() && change.path().isEmpty())
+                ? " (if a stored object may break a rule on the whole object, move that rule to the spec, or Kubernetes refuses its status and its finalizers)"
+                : "";
     }
 }

@@ -56,6 +56,11 @@ public record CrdManifest(JsonObject json) {
         return Json.flag(entry(version), "deprecated");
     }
 
+    /** Tells whether a version is only prepared for its promotion: it is neither served nor stored, and is not being retired. */
+    public boolean isUnpublished(String version) {
+        return !serves(version) && !isDeprecated(version) && !storage().equals(version) && !stored().contains(version);
+    }
+
     /** The version in which the API server writes objects. */
     public String storage() {
         return versions().stream()

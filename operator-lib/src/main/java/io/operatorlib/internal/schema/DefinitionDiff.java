@@ -179,13 +179,15 @@ public final class DefinitionDiff {
         boolean otherRole = former.storage().equals(name) != hub
                 && KindSchema.isOwnGeneration(
                         Json.object(hub ? has : had, "properties", "status", "properties", "observedGeneration"));
+        boolean mayNarrow = AcceptedNarrowing.covers(former, desired) || former.isUnpublished(name);
         var found = new ArrayList<SchemaChange>();
         new SchemaDiff(name, found).compare(had, has, "");
         for (SchemaChange change : found) {
             changes.add(
                     change.category() == Category.FIELD_REMOVED && dropped.covers(change.path())
                             ? change.excuseAs("field dropped on purpose")
-                            : change.excuseIf(otherRole && KindSchema.followsFromRole(change)));
+                            : change.excuseIf((otherRole && KindSchema.followsFromRole(change))
+                                    || (mayNarrow && change.isNarrowing())));
         }
     }
 

@@ -16,6 +16,8 @@ public record SchemaChange(Category category, Impact impact, String part, String
         FIELD_REMOVED,
         TYPE_CHANGED,
         REQUIRED,
+        /** Other values are valid, by a bound, a pattern, a rule or the like. No stored value changes. */
+        VALIDATION,
         /** A new hub lacks a field of a stored version, and nothing converts it. */
         LOST_IN_HUB,
         /** A new hub has another schema for a field of a stored version, and nothing converts it. */
@@ -25,6 +27,11 @@ public record SchemaChange(Category category, Impact impact, String part, String
 
     public boolean isBreaking() {
         return impact == Impact.BREAKING;
+    }
+
+    /** Tells whether {@code Crd.acceptNarrowing} excuses this change. */
+    public boolean isNarrowing() {
+        return isBreaking() && (category == Category.VALIDATION || category == Category.REQUIRED);
     }
 
     /** Tells whether a conversion webhook would prevent this change. */

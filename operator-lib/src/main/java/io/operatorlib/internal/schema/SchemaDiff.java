@@ -34,7 +34,7 @@ final class SchemaDiff {
         var known = new TreeSet<>(ValueDiff.KEYWORDS);
         known.addAll(DOCUMENTING);
         known.addAll(JUNCTORS);
-        known.addAll(List.of("properties", "required", "items", "additionalProperties", "default", "type"));
+        known.addAll(List.of("properties", "required", "items", "additionalProperties", "default", "type", "nullable"));
         known.addAll(List.of("x-kubernetes-list-type", "x-kubernetes-list-map-keys", "x-kubernetes-map-type"));
         known.addAll(List.of(
                 TypeLimits.PRESERVING,
@@ -84,8 +84,9 @@ final class SchemaDiff {
             values = now.deepCopy();
             values.remove("pattern"); // it holds for strings only, and there were none
         }
-        new ValueDiff(old, values, (impact, what) -> add(impact, path, what)).compare();
-        new RuleDiff(old, now, (impact, what) -> add(impact, path, what)).compare();
+        new ValueDiff(old, values, (impact, what) -> add(Category.VALIDATION, impact, path, what)).compare();
+        nullable(old, now, path);
+        new RuleDiff(old, now, (impact, what) -> add(Category.VALIDATION, impact, path, what)).compare();
         byDefault(old, now, path);
         junctors(old, now, path);
         flags(old, now, path);
@@ -129,6 +130,17 @@ final class SchemaDiff {
                 || (next.equals("integer or string") && (type.equals("integer") || type.equals("string")));
     }
 
+    /** More than validation: the API server removes a stored null, or replaces it by the default. */
+    private void nullable(JsonObject old, JsonObject now, String path) {
+        boolean allowed = Json.flag(now, "nullable");
+        if (Json.flag(old, "nullable") != allowed) {
+            add(
+                    allowed ? Impact.SAFE : Impact.BREAKING,
+                    path,
+                    allowed ? "null is allowed" : "null is no longer allowed");
+        }
+    }
+
     private void byDefault(JsonObject old, JsonObject now, String path) {
         JsonElement before = old.get("default");
         JsonElement after = now.get("default");
@@ -143,6 +155,7 @@ final class SchemaDiff {
             JsonElement after = junctor(now, keyword);
             if (!Json.equal(before, after)) {
                 add(
+                        Category.VALIDATION,
                         after == null ? Impact.SAFE : Impact.BREAKING,
                         path,
                         keyword + (before == null ? " added" : after == null ? " removed" : " changed"));
@@ -185,9 +198,17 @@ final class SchemaDiff {
         String was = listType(old);
         String is = listType(now);
         if (!was.equals(is)) {
-            add(is.equals("atomic") ? Impact.RISKY : Impact.BREAKING, path, "list changed from " + was + " to " + is);
+            add(
+                    Category.VALIDATION,
+                    is.equals("atomic") ? Impact.RISKY : Impact.BREAKING,
+                    path,
+                    "list changed from " + was + " to " + is);
         } else if (!Json.equal(keys(old), keys(now))) {
-            add(Impact.BREAKING, path, "keys of the list changed from " + keys(old) + " to " + keys(now));
+            add(
+                    Category.VALIDATION,
+                    Impact.BREAKING,
+                    path,
+                    "keys of the list changed from " + keys(old) + " to " + keys(now));
         }
         String map = "x-kubernetes-map-type";
         if (!Json.equal(old.get(map), now.get(map))) {
@@ -232,7 +253,7 @@ final class SchemaDiff {
                         path + "." + name,
                         defaulted ? "required, with a default" : "required now");
             } else if (!defaulted && Json.object(before, name).has("default")) {
-                add(Impact.BREAKING, path + "." + name, "required, and no longer defaulted");
+                add(Category.VALIDATION, Impact.BREAKING, path + "." + name, "required, and no longer defaulted");
             }
         }
         ValueDiff.minus(required, demanded).stream()

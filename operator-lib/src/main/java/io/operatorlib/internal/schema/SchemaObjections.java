@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +25,34 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaObjections {
     private final List<String> found = new ArrayList<>();
 
-    private SchemaObjections() {}
+    private final BiPredicate<String, String> matches;
+
+    private SchemaObjections(BiPredicate<String, String> matches) {
+        this.matches = matches;
+    }
 
     /** Returns the violations, each with the path of its field; empty if the value is valid. */
     public static List<String> to(JsonElement value, JsonObject schema) {
-        var validator = new SchemaObjections();
+        return find(value, schema, SchemaObjections::matchInJava);
+    }
+
+    /** The same for an object of a cluster. Its schema may have patterns that only Go can evaluate, which are left to the API server. */
+    public static List<String> toStored(JsonObject object, JsonObject schema) {
+        return find(object, schema, (pattern, text) -> {
+            try {
+                return pattern.contains("[:") || matchInJava(pattern, text);
+            } catch (PatternSyntaxException | StackOverflowError ofGo) {
+                return true;
+            }
+        });
+    }
+
+    private static boolean matchInJava(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).find();
+    }
+
+    private static List<String> find(JsonElement value, JsonObject schema, BiPredicate<String, String> matches) {
+        var validator = new SchemaObjections(matches);
         validator.check(value, schema, "");
         return validator.found;
     }
@@ -57,7 +82,8 @@ public final class SchemaObjections {
         Json.objects(schema, "allOf").forEach(part -> check(value, part, path));
         List<JsonObject> alternatives = Json.objects(schema, "anyOf");
         if (!alternatives.isEmpty()
-                && alternatives.stream().noneMatch(one -> to(value, one).isEmpty())) {
+                && alternatives.stream()
+                        .noneMatch(one -> find(value, one, matches).isEmpty())) {
             check(value, alternatives.get(0), path);
         }
         if (value instanceof JsonObject object) {
@@ -137,7 +163,7 @@ public final class SchemaObjections {
             String text = value.getAsString();
             count(text.codePointCount(0, text.length()), schema, "Length", path);
             String pattern = Json.text(schema, "pattern");
-            if (!pattern.isEmpty() && !Pattern.compile(pattern).matcher(text).find()) {
+            if (!pattern.isEmpty() && !matches.test(pattern, text)) {
                 violation(path, "must match " + pattern);
             }
         } else if (value.isNumber()) {

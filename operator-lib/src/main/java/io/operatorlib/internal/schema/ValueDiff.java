@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of the constraints on a single value: enum, format, bounds, pattern, null. */
+/** The changes of the constraints on a single value: enum, format, bounds, pattern. */
 record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add) {
     private static final List<String> LOWER = List.of("minimum", "minLength", "minItems", "minProperties");
     private static final List<String> UPPER = List.of("maximum", "maxLength", "maxItems", "maxProperties");
@@ -22,7 +22,7 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         var keywords = new TreeSet<>(LOWER);
         keywords.addAll(UPPER);
         keywords.addAll(List.of("exclusiveMinimum", "exclusiveMaximum", "multipleOf", "uniqueItems"));
-        keywords.addAll(List.of("enum", "format", "pattern", "nullable"));
+        keywords.addAll(List.of("enum", "format", "pattern"));
         return keywords;
     }
 
@@ -36,10 +36,6 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
         if (Json.flag(old, "uniqueItems") != Json.flag(now, "uniqueItems")) {
             boolean narrower = Json.flag(now, "uniqueItems");
             report(narrower, narrower ? "no two entries may be the same" : "entries may be the same");
-        }
-        if (Json.flag(old, "nullable") != Json.flag(now, "nullable")) {
-            boolean narrower = !Json.flag(now, "nullable");
-            report(narrower, narrower ? "null is no longer allowed" : "null is allowed");
         }
     }
 

@@ -142,7 +142,8 @@ final class ServedVersions {
                             && !(retiring && !crd.serves(version) && isOfSameRelease(crd, live))
                     : answer == WebhookReplicas.Answer.ALL
                             && crd.serves(version)
-                            && (!retiring || isOfSameRelease(crd, live));
+                            && (!retiring || isOfSameRelease(crd, live))
+                            && !awaitsPromotion(crd, manifest, version);
             if (served != wanted) {
                 operations.add(operation("replace", "/spec/versions/" + i + "/served", new JsonPrimitive(wanted)));
                 LOG.info(
@@ -158,6 +159,11 @@ final class ServedVersions {
         }
         client.jsonPatch(CrdManifest.KIND, key(crd), "", operations, fieldManager);
         return true;
+    }
+
+    /** A new hub gets its columns and its rules only with its own CRD, which the registration may still refuse. */
+    private static boolean awaitsPromotion(Crd crd, CrdManifest live, String version) {
+        return version.equals(crd.kind().version()) && live.revision() < SchemaRevision.of(Json.parse(crd.json()));
     }
 
     private static JsonObject operation(String op, String path, JsonPrimitive value) {

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import testsupport.Slow;
 
 /** Releases that move the storage of {@link Notes} to v2, on any API server. */
-abstract class HubChangeCases {
+abstract class HubChangeCases implements NarrowingCases, PromotionCases {
     static final KindRef CRDS = KindRef.assumed("apiextensions.k8s.io/v1", "CustomResourceDefinition");
 
     /**
@@ -68,6 +68,7 @@ abstract class HubChangeCases {
         notes = new Notes(group);
     }
 
+    @Override
     public HubChangeCases site() {
         return this;
     }
@@ -336,10 +337,16 @@ abstract class HubChangeCases {
     }
 
     void upgrade(Operator operator, UnaryOperator<KubeApi> network) throws InterruptedException {
+        RunningOperator next = launch(operator, network);
+        await(() -> assertThat(next.ready()).as("%s", next.problems()).isTrue());
+    }
+
+    /** Replaces the operator, and does not wait for it. */
+    RunningOperator launch(Operator operator, UnaryOperator<KubeApi> network) throws InterruptedException {
         stopOperator();
         RunningOperator next = start(operator, network);
         running = next;
-        await(() -> assertThat(next.ready()).as("%s", next.problems()).isTrue());
+        return next;
     }
 
     void stopOperator() throws InterruptedException {

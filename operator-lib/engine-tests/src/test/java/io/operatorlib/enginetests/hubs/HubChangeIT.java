@@ -53,6 +53,11 @@ class HubChangeIT extends HubChangeCases {
     }
 
     @Override
+    public boolean warnsOfBrokenRules() {
+        return true;
+    }
+
+    @Override
     KubeApi api() {
         return server.api();
     }

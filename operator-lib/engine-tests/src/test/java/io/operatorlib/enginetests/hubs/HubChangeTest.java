@@ -60,6 +60,11 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
     }
 
     @Override
+    public boolean warnsOfBrokenRules() {
+        return false;
+    }
+
+    @Override
     KubeApi api() {
         return server.as(Caller.ADMIN);
     }

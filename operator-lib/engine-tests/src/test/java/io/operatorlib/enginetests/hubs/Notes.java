@@ -42,6 +42,10 @@ record Notes(String group) {
         return first().spoke(CrdVersion.of(v2())).revision(2);
     }
 
+    Crd prepared() {
+        return added().serving(version -> false);
+    }
+
     Crd promoted() {
         return Crd.hub(v2()).spoke(CrdVersion.of(v1()).deprecated("use v2")).revision(3);
     }
@@ -61,6 +65,9 @@ record Notes(String group) {
     }
 
     private static Spec toV2(OldSpec old) {
+        if (old.size() != null && old.size() < 0) {
+            throw new IllegalArgumentException("the size is negative");
+        }
         return new Spec(old.message(), old.size());
     }
 

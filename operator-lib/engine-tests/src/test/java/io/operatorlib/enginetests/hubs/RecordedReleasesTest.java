@@ -9,6 +9,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.testing.CrdRevisions;
+import io.operatorlib.testing.internal.revisions.ReleaseCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -173,5 +174,37 @@ class RecordedReleasesTest {
         assertThat(CrdCompatibility.between(before, NOTES.promoted()).toString())
                 .contains("risky " + LOST)
                 .doesNotContain("breaking");
+    }
+
+    @Test
+    void aNarrowerValidationIsAcceptedOnceAndTheCallStays() {
+        Crd bounded = Crd.hub(NOTES.kind("v1", NarrowingCases.Bounded.class)).revision(2);
+        Crd patterned =
+                Crd.hub(NOTES.kind("v1", NarrowingCases.Patterned.class)).revision(4);
+        release(NOTES.first());
+
+        assertFails(bounded, "v1 .spec.size: minimum", "add .acceptNarrowing(2)");
+        assertFails(bounded.acceptNarrowing(20), "cannot have .acceptNarrowing(20)");
+        release(bounded.acceptNarrowing(2));
+        assertFails(bounded.revision(3), "keep .acceptNarrowing(2)");
+        release(bounded.revision(3).acceptNarrowing(2));
+        assertFails(patterned.acceptNarrowing(2), "add .acceptNarrowing(4)");
+        release(patterned.acceptNarrowing(4));
+    }
+
+    @Test
+    void aNewVersionThatIsHalfServedOrUnconvertedGetsAWarning() {
+        var notes = new Notes("warned.example.com");
+        Crd added = notes.added().printerColumn("Size", ".spec.size").scale(".spec.size", ".status.size");
+        try (var warnings = new Warnings(ReleaseCheck.class.getName(), notes.group())) {
+            release(converted(added.serving(version -> false)));
+            assertThat(warnings.text()).isEmpty();
+
+            release(converted(added.revision(3)));
+            assertThat(warnings.text()).contains("kubectl prefers", "version=v2 settings=[columns, scale]");
+
+            CrdRevisions.verify(Operator.named("notes").crd(notes.prepared()), folder.resolve("other.txt"));
+            assertThat(warnings.text()).contains("has no conversion", "[.spec.message]");
+        }
     }
 }

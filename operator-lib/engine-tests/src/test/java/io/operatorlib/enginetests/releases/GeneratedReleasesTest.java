@@ -57,6 +57,18 @@ class GeneratedReleasesTest {
     }
 
     @Test
+    void anUndecodableResourceCanBeCorrectedDuringAPromotion() {
+        assertThat(trials.simulate(Sequence.of()
+                        .then(Verb.ADD_UNSERVED_VERSION)
+                        .then(Verb.RELEASE)
+                        .then(Verb.PROMOTE)
+                        .then(Verb.STORE_UNDECODABLE)
+                        .then(Verb.RELEASE)
+                        .then(Verb.ROLL_BACK)))
+                .isEmpty();
+    }
+
+    @Test
     void aRollbackToAReleaseThatLacksTheStoredVersionPrunesNothing() {
         assertThat(trials.simulate(Sequence.of()
                         .then(Verb.ADD_VERSION)

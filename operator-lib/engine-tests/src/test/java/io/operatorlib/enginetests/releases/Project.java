@@ -87,11 +87,12 @@ record Project(Sequence sequence, SpecTypes types, String id, int port, Path fol
                 .upgradesFrom(release.oldestRevision())
                 .shortNames(release.shortNames().toArray(String[]::new));
         crd = release.dropped().isEmpty() ? crd : crd.dropping(release.listDroppedPaths());
+        crd = release.acceptedNarrowing() == 0 ? crd : crd.acceptNarrowing(release.acceptedNarrowing());
         crd = appliesCrd() ? crd : crd.migratingStorage();
         for (Version version : release.spokes()) {
             var spoke = CrdVersion.of(kind(version));
             spoke = sequence.is(Trait.STRICT_SPOKES) ? spoke.strict() : spoke;
-            spoke = version.stage() == Stage.SERVED ? spoke : spoke.deprecated("use a later version");
+            spoke = version.stage().compareTo(Stage.SERVED) <= 0 ? spoke : spoke.deprecated("use a later version");
             crd = crd.spoke(version.isServed() ? spoke : spoke.unserved());
         }
         return crd;

@@ -23,7 +23,8 @@ record Release(
         int hubNumber,
         List<String> shortNames,
         List<Field> dropped,
-        int oldestRevision) {
+        int oldestRevision,
+        int acceptedNarrowing) {
     /** The kind's singular, which is therefore not free as a short name. */
     static final String SINGULAR = "app";
 
@@ -31,9 +32,11 @@ record Release(
     private static final int MOST_VERSIONS = 3;
 
     static final Release FIRST = new Release(
-            1, List.of(new Version(1, Map.of(), Stage.SERVED).add(Field.MESSAGE)), 1, List.of(), List.of(), 1);
+            1, List.of(new Version(1, Map.of(), Stage.SERVED, 0).add(Field.MESSAGE)), 1, List.of(), List.of(), 1, 0);
 
     enum Stage {
+        /** Not served before its promotion. */
+        PREPARED,
         SERVED,
         DEPRECATED,
         UNSERVED,
@@ -41,6 +44,7 @@ record Release(
 
         Stage next() {
             return switch (this) {
+                case PREPARED -> SERVED;
                 case SERVED -> DEPRECATED;
                 case DEPRECATED -> UNSERVED;
                 case UNSERVED, REMOVED -> REMOVED;
@@ -48,7 +52,8 @@ record Release(
         }
     }
 
-    record Version(int number, Map<Field, Form> fields, Stage stage) {
+    /** @param rules how often its validation was narrowed */
+    record Version(int number, Map<Field, Form> fields, Stage stage, int rules) {
         Version {
             fields = new TreeMap<>(fields);
         }
@@ -59,6 +64,15 @@ record Release(
 
         boolean isServed() {
             return stage == Stage.SERVED || stage == Stage.DEPRECATED;
+        }
+
+        /** Tells whether a release with this version works while a later CRD serves the version. */
+        boolean isSupported() {
+            return isServed() || stage == Stage.PREPARED;
+        }
+
+        private Version at(Stage next) {
+            return new Version(number, fields, next, rules);
         }
 
         boolean has(Field field) {
@@ -87,7 +101,7 @@ record Release(
         private Version change(Consumer<Map<Field, Form>> edit) {
             var changed = new TreeMap<>(fields);
             edit.accept(changed);
-            return new Version(number, changed, stage);
+            return new Version(number, changed, stage, rules);
         }
     }
 
@@ -100,7 +114,7 @@ record Release(
         return versions.stream()
                 .filter(version -> version.number() == number)
                 .findFirst()
-                .orElse(new Version(number, Map.of(), Stage.REMOVED));
+                .orElse(new Version(number, Map.of(), Stage.REMOVED, 0));
     }
 
     List<Version> spokes() {
@@ -115,11 +129,15 @@ record Release(
 
     /** The draft of the next release. */
     Release next() {
-        return new Release(revision + 1, versions, hubNumber, shortNames, dropped, oldestRevision);
+        return new Release(revision + 1, versions, hubNumber, shortNames, dropped, oldestRevision, acceptedNarrowing);
     }
 
     Release upgradesFrom(int oldest) {
-        return new Release(revision, versions, hubNumber, shortNames, dropped, oldest);
+        return new Release(revision, versions, hubNumber, shortNames, dropped, oldest, acceptedNarrowing);
+    }
+
+    Release acceptNarrowing(int number) {
+        return new Release(revision, versions, hubNumber, shortNames, dropped, oldestRevision, number);
     }
 
     Release edit(Move move) {
@@ -138,7 +156,8 @@ record Release(
                                 hubNumber,
                                 shortNames,
                                 dropped,
-                                oldestRevision);
+                                oldestRevision,
+                                acceptedNarrowing);
             case RENAME_FIELD ->
                 with(chosen.change(all -> all.computeIfPresent(
                         field, (any, form) -> new Form(toggle(form.name(), field.id()), form.preset()))));
@@ -151,31 +170,34 @@ record Release(
             case DROP_FIELD -> has(field) ? drop(field) : this;
             case ADD_SHORT_NAME -> withShortName("ap");
             case ADD_TAKEN_SHORT_NAME -> withShortName(SINGULAR);
-            case ADD_VERSION ->
+            case ADD_RULE -> with(new Version(chosen.number(), chosen.fields(), chosen.stage(), chosen.rules() + 1));
+            case ADD_VERSION, ADD_UNSERVED_VERSION ->
                 versions.size() == MOST_VERSIONS
                         ? this
-                        : with(new Version(newest.number() + 1, newest.fields(), Stage.SERVED));
-            case PROMOTE ->
-                new Release(
-                        revision,
-                        versions,
-                        Math.min(hubNumber + 1, newest.number()),
-                        shortNames,
-                        dropped,
-                        oldestRevision);
+                        : with(new Version(
+                                newest.number() + 1,
+                                newest.fields(),
+                                move.verb() == Sequence.Verb.ADD_VERSION ? Stage.SERVED : Stage.PREPARED,
+                                newest.rules()));
+            case PROMOTE -> promote(version(Math.min(hubNumber + 1, newest.number())));
             case RETIRE ->
                 oldest.number() == hubNumber
                         ? this
-                        : with(new Version(
-                                oldest.number(), oldest.fields(), oldest.stage().next()));
+                        : with(oldest.at(oldest.stage().next()));
             default -> throw new IllegalArgumentException(move + " is no edit of a release");
         };
+    }
+
+    private Release promote(Version next) {
+        return new Release(revision, versions, next.number(), shortNames, dropped, oldestRevision, acceptedNarrowing)
+                .with(next.at(Stage.SERVED));
     }
 
     private Release drop(Field field) {
         var without = versions.stream().map(each -> each.change(all -> all.remove(field)));
         var more = Stream.concat(dropped.stream(), Stream.of(field));
-        return new Release(revision, without.toList(), hubNumber, shortNames, more.toList(), oldestRevision);
+        return new Release(
+                revision, without.toList(), hubNumber, shortNames, more.toList(), oldestRevision, acceptedNarrowing);
     }
 
     /** The dropped fields under each name that they can have had. */
@@ -194,7 +216,7 @@ record Release(
         var all = Stream.concat(versions.stream().filter(each -> each.number() != changed.number()), Stream.of(changed))
                 .filter(each -> each.stage() != Stage.REMOVED)
                 .sorted(Comparator.comparingInt(Version::number));
-        return new Release(revision, all.toList(), hubNumber, shortNames, dropped, oldestRevision);
+        return new Release(revision, all.toList(), hubNumber, shortNames, dropped, oldestRevision, acceptedNarrowing);
     }
 
     private Release withShortName(String name) {
@@ -204,7 +226,8 @@ record Release(
                 hubNumber,
                 Stream.concat(shortNames.stream(), Stream.of(name)).distinct().toList(),
                 dropped,
-                oldestRevision);
+                oldestRevision,
+                acceptedNarrowing);
     }
 
     /** Tells whether an upgrade from an earlier release leaves out a step of a version's retirement. */
@@ -218,7 +241,7 @@ record Release(
     boolean followsTheManualAfter(Release last, boolean converted) {
         return !skipsRetirementAfter(last)
                 && !shortNames.contains(SINGULAR)
-                && last.version(hubNumber).isServed()
+                && last.version(hubNumber).isSupported()
                 && versions.stream()
                         .allMatch(each ->
                                 each.covers(last.version(each.number()).keep(field -> !dropped.contains(field))))
@@ -231,6 +254,7 @@ record Release(
 
     /** Tells whether this release can read the resources under the CRD of a later one. */
     boolean canRunUnder(Release later) {
-        return version(later.hubNumber).isServed() && later.version(hubNumber).isServed();
+        return version(later.hubNumber).isSupported()
+                && later.version(hubNumber).isServed();
     }
 }

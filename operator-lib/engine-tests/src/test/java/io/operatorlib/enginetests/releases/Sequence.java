@@ -64,7 +64,14 @@ record Sequence(List<Trait> traits, List<Move> moves) {
         EXPORT_AND_REPLACE,
         /** An export is rewritten for the next version, and applied with its annotations. */
         EXPORT_AND_MOVE,
-        REMOVE_UNKNOWN_FIELDS
+        REMOVE_UNKNOWN_FIELDS,
+
+        // those that are inserted into a finished sequence
+        ADD_UNSERVED_VERSION,
+        /** A version gets a rule that both stored resources break. */
+        ADD_RULE,
+        /** During the next upgrade, there is a resource that the spec's constructor refuses. */
+        STORE_UNDECODABLE
     }
 
     /** @param age selects a version: 0 is the newest one */
@@ -141,7 +148,23 @@ record Sequence(List<Trait> traits, List<Move> moves) {
                 addUses(random, verbs);
             }
         }
-        return new Sequence(traits, addArguments(random, verbs));
+        return new Sequence(traits, insertMoves(habits, addArguments(random, verbs)));
+    }
+
+    private static List<Move> insertMoves(SplittableRandom random, List<Move> moves) {
+        var all = new ArrayList<Move>();
+        for (Move move : moves) {
+            for (Verb extra : List.of(Verb.ADD_RULE, Verb.STORE_UNDECODABLE)) {
+                if (move.verb() == Verb.RELEASE && random.nextInt(5) == 0) {
+                    all.add(new Move(extra, Field.MESSAGE, random.nextInt(6)));
+                }
+            }
+            all.add(
+                    move.verb() == Verb.ADD_VERSION && random.nextBoolean()
+                            ? new Move(Verb.ADD_UNSERVED_VERSION, move.field(), move.age())
+                            : move);
+        }
+        return all;
     }
 
     private static void addUses(SplittableRandom random, List<Verb> verbs) {

@@ -1,6 +1,7 @@
 package io.operatorlib.enginetests.releases;
 
 import io.operatorlib.crd.Default;
+import io.operatorlib.crd.Rule;
 import io.operatorlib.enginetests.releases.Field.Form;
 import io.operatorlib.enginetests.releases.Release.Version;
 import java.io.IOException;
@@ -22,9 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Compiles a record for the spec of each version, because the library derives its schemas from Java types. */
 final class SpecTypes {
+    /** The title that passes every rule, and that no constructor accepts. */
+    static final String UNDECODABLE = "valueWithTypo";
+
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
-    private final Map<Map<Field, Form>, Class<?>> compiled = new HashMap<>();
+    private final Map<List<?>, Class<?>> compiled = new HashMap<>();
     private final Path folder;
     private final ClassLoader loader;
 
@@ -42,15 +46,20 @@ final class SpecTypes {
     /** A record with a required {@code title}, and then the fields of the version. */
     @SuppressWarnings("unchecked") // callers reach the components by reflection
     synchronized Class<Object> of(Version version) {
-        return (Class<Object>) compiled.computeIfAbsent(version.fields(), this::compile);
+        return (Class<Object>) compiled.computeIfAbsent(
+                List.of(version.fields(), version.rules()), any -> compile(version.fields(), version.rules()));
     }
 
-    private Class<?> compile(Map<Field, Form> fields) {
+    private Class<?> compile(Map<Field, Form> fields, int rules) {
         String name = "Spec" + compiled.size();
-        var source = new StringBuilder("public record " + name + "(String title");
+        String rule = "@%s(value = \"self.startsWith('value') && self != 'value-%d'\", message = \"no\") "
+                .formatted(Rule.class.getName(), rules);
+        var source = new StringBuilder("public record " + name + "(" + (rules == 0 ? "" : rule) + "String title");
         fields.forEach((field, form) -> source.append(", ").append(declare(field, form)));
+        source.append(") { public %s { if (title.equals(\"%s\")) throw new IllegalArgumentException(); } }"
+                .formatted(name, UNDECODABLE));
         try {
-            Path file = Files.writeString(folder.resolve(name + ".java"), source + ") {}");
+            Path file = Files.writeString(folder.resolve(name + ".java"), source);
             if (!compiler.getTask(null, files, null, List.of("-proc:none"), null, files.getJavaFileObjects(file))
                     .call()) {
                 throw new IllegalStateException(file + " does not compile");

@@ -46,6 +46,7 @@ final class Trial {
     /** The releases to which a rollback leads, the latest one first. */
     private final Deque<Release> earlier = new ArrayDeque<>();
 
+    private boolean undecodable;
     private Release draft = Release.FIRST;
     private Release running = Release.FIRST;
 
@@ -107,8 +108,11 @@ final class Trial {
                     ADD_SHORT_NAME,
                     ADD_TAKEN_SHORT_NAME,
                     ADD_VERSION,
+                    ADD_UNSERVED_VERSION,
+                    ADD_RULE,
                     PROMOTE,
                     RETIRE -> draft = draft.edit(move);
+            case STORE_UNDECODABLE -> undecodable = true;
             case SKIP_RELEASE -> build();
             case RELEASE -> {
                 build();
@@ -155,9 +159,13 @@ final class Trial {
         }
     }
 
-    /** The team names the oldest supported revision if its build asks for that, and reverts the edits that it still refuses. */
+    /** The team accepts a narrowing and names the oldest supported revision if its build asks for that, and reverts the edits that it still refuses. */
     private void build() {
         Optional<String> refusal = project.build(draft);
+        if (refusal.orElse("").contains("add .acceptNarrowing(" + draft.revision() + ")")) {
+            draft = draft.acceptNarrowing(draft.revision());
+            refusal = project.build(draft);
+        }
         var advice = ADVICE.matcher(refusal.orElse(""));
         if (advice.find()) {
             draft = draft.upgradesFrom(Integer.parseInt(advice.group(1)));
@@ -188,6 +196,7 @@ final class Trial {
     }
 
     private void upgradeTo(Release release) throws InterruptedException {
+        Version stored = installed.hub();
         earlier.push(running);
         running = release;
         installed = release;
@@ -197,11 +206,31 @@ final class Trial {
         users.expectFrozenManagers(false);
         users.model.upgradeTo(release);
         bystander.model.upgradeTo(release);
-        startWithCrd(release);
+        // nothing checks the CRD that an administrator applies
+        if (undecodable && project.appliesCrd()) {
+            startBesideUndecodable(release, stored);
+        } else {
+            startWithCrd(release);
+        }
         settle();
         if (users.declareAmbiguousAgain(release.hub())) {
             settle();
         }
+    }
+
+    /** Whether or not the release starts, the resource can be corrected and deleted. */
+    private void startBesideUndecodable(Release release, Version stored) throws InterruptedException {
+        undecodable = false;
+        String path = cluster.resources(stored) + "/typo";
+        await(() -> cluster.apply(
+                path,
+                Cluster.parse("{apiVersion: '%s', kind: App, metadata: {name: typo}, spec: {title: %s}}"
+                                .formatted(cluster.apiVersion(stored), SpecTypes.UNDECODABLE))
+                        .toString()));
+        startWithCrd(release);
+        site.pass(EXPOSURE);
+        await(() -> cluster.write(Method.PATCH, path, Cluster.parse("{spec: {title: value}}")));
+        await(() -> cluster.write(Method.DELETE, path, new JsonObject()));
     }
 
     private void startWithCrd(Release release) throws InterruptedException {
@@ -286,7 +315,7 @@ final class Trial {
     private List<Version> listUsableVersions() {
         return installed.versions().stream()
                 .filter(each ->
-                        each.isServed() && running.version(each.number()).isServed())
+                        each.isServed() && running.version(each.number()).isSupported())
                 .filter(each -> !is(Trait.HUB_CLIENTS) || each.equals(installed.hub()))
                 .toList();
     }

@@ -75,7 +75,7 @@ public record SeedRestore(
 
     /** Why a snapshot cannot be restored, with what to do; empty if it can. */
     public static Optional<String> problem(RestoreSource source, String version) {
-        // not a rule of the CRD, because an upgrade that adds a rule counts as breaking
+        // not a rule of the CRD, which would refuse manifests that earlier releases accept
         if (Boolean.TRUE.equals(source.optional()) && (source.snapshot() != null || source.file() != null)) {
             return Optional.of("spec.restoreFrom.optional is for the latest state: remove it, or snapshot and file."
                     + " For a snapshot with the changes that follow it, replace optional with to: {latest: true}");

@@ -9,9 +9,9 @@ import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
-import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.LostFields;
 import java.io.IOException;
 import java.util.List;
@@ -55,25 +55,8 @@ public final class ReleaseCheck {
                 problem = checkUpgrade(earlier);
             }
         }
-        if (crd.isGenerated()) {
-            warnOfRollback();
-        }
+        new ReleaseWarnings(crd, today, recorded).log();
         return problem.isPresent() || last.equals(now) ? problem : checkServedVersions(last);
-    }
-
-    /** No failure, because an operator that applies this CRD keeps the conditions of the former hub. */
-    private void warnOfRollback() {
-        recorded.stream().map(Revision::hub).distinct().filter(today::serves).forEach(hub -> {
-            List<String> extras = KindSchema.findRequiredExtras(today.schema(hub));
-            if (!extras.isEmpty()) {
-                LOG.warn(
-                        "under the printed CRD, a rollback to a former hub cannot write its conditions: mark these fields"
-                                + " @Nullable crd={} version={} fields={}",
-                        crd.name(),
-                        hub,
-                        extras);
-            }
-        });
     }
 
     private Optional<String> checkOrder(Revision last) {
@@ -87,6 +70,12 @@ public final class ReleaseCheck {
         if (crd.oldestRevision() > now.number()) {
             return Optional.of("has the revision " + now.number() + ", so it cannot have .upgradesFrom("
                     + crd.oldestRevision() + ")");
+        }
+        long accepted =
+                SchemaRevision.parse(Json.text(today.json(), "metadata", "annotations", AcceptedNarrowing.ANNOTATION));
+        if (accepted > now.number()) {
+            return Optional.of(
+                    "has the revision " + now.number() + ", so it cannot have .acceptNarrowing(" + accepted + ")");
         }
         if (!last.versions().contains(now.hub())) {
             return Optional.of("stores objects in " + now.hub() + ", which replicas of revision " + last.number()
@@ -128,7 +117,12 @@ public final class ReleaseCheck {
     }
 
     /** The revisions are compared from the latest one down, so all after the refused one have passed. */
-    private String advise(Revision refused, String installed) {
+    private String advise(Revision refused, String installed) throws IOException {
+        long accepted =
+                files.readManifest(recorded.get(0)).map(AcceptedNarrowing::in).orElse(0L);
+        if (accepted > Math.max(refused.number(), AcceptedNarrowing.in(today))) {
+            return "keep .acceptNarrowing(" + accepted + ") for the users who skip that revision";
+        }
         return recorded.stream()
                 .map(Revision::number)
                 .filter(number -> number > refused.number() && number < now.number())

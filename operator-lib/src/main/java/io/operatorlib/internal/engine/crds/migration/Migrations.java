@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.crds.migration;
 
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.StorageMigration;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.InstalledCrds;
@@ -50,6 +51,10 @@ public record Migrations(CrdRegistration own, MigrationScope scope, InstalledCrd
                 var storage = new StorageMigration(api, scheduler, own.fieldManager(), ownConversion);
                 pending.add(new Migration(crd, () -> storage.run(crd).complete()));
             }
+            if (new CrdInternals(crd).acceptedNarrowing() > 0) {
+                var invalid = new InvalidResources(api, scheduler, scope, installed);
+                pending.add(new Migration(crd, () -> invalid.report(crd)));
+            }
         }
         long ticket = installed.changes().ticket();
         for (var left = attempt(pending); !left.isEmpty(); left = attempt(left)) {
@@ -69,7 +74,8 @@ public record Migrations(CrdRegistration own, MigrationScope scope, InstalledCrd
                 .find()
                 .filter(live -> crd.versions().stream()
                         .map(version -> version.kind().version())
-                        .anyMatch(version -> live.serves(version) && !crd.serves(version)))
+                        .anyMatch(version ->
+                                live.serves(version) && !crd.serves(version) && !version.equals(live.storage())))
                 .isPresent();
     }
 

@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
  * Orders API versions by preference: stable before beta before alpha, higher numbers first; other names last,
  * alphabetically. See <i>Version priority</i> in Kubernetes' documentation of CustomResourceDefinition versioning.
  */
-final class VersionOrder {
+public final class VersionOrder {
 
     private static final Pattern VERSION = Pattern.compile("v([0-9]{1,9})(?:(alpha|beta)([0-9]{1,9}))?");
 
-    static final Comparator<String> PREFERRED_FIRST =
+    public static final Comparator<String> PREFERRED_FIRST =
             Comparator.comparing(VersionOrder::rank).reversed().thenComparing(Comparator.naturalOrder());
 
     private VersionOrder() {}

@@ -1,0 +1,97 @@
+package io.operatorlib.internal.engine.crds.migration;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
+import io.operatorlib.internal.engine.crds.InstalledCrds;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.internal.kube.PacedRequests;
+import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.AcceptedNarrowing;
+import io.operatorlib.internal.schema.SchemaObjections;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+
+/**
+ * Warns of the stored resources that an accepted narrowing has made invalid. Their users would otherwise learn of that only when they
+ * edit the value, or restore the resource.
+ *
+ * <p><b>Flow.</b> List the watched resources, and compare each with the installed schema. Only the API server can evaluate rules, so under
+ * a schema with rules each other resource gets an empty patch as a dry run. kube-apiserver answers a broken rule with a warning, and
+ * with a refusal if the rule is on the whole object.
+ */
+record InvalidResources(KubeApi api, Scheduler scheduler, MigrationScope scope, InstalledCrds installed) {
+    private static final Logger LOG = Loggers.get(InvalidResources.class);
+
+    /** Returns false if the narrower CRD is not installed yet. */
+    boolean report(Crd crd) throws InterruptedException {
+        KindRef hub = KindRef.of(crd.kind());
+        long accepted = new CrdInternals(crd).acceptedNarrowing();
+        Optional<JsonObject> schema = installed
+                .current(hub)
+                .find()
+                .filter(live -> AcceptedNarrowing.in(live) >= accepted)
+                .map(live -> live.schema(hub.version()));
+        if (schema.isEmpty()) {
+            return false;
+        }
+        var client = new KubeClient(api);
+        var requests = new PacedRequests(scheduler);
+        boolean hasRules = schema.get().toString().contains("\"x-kubernetes-validations\"");
+        var undecided = new ArrayList<ResourceKey>();
+        for (ListQuery query : scope.resources(hub, scope.findNamespaces(client))) {
+            try {
+                client.list(query, resource -> {
+                    List<String> problems = SchemaObjections.toStored(resource, schema.get());
+                    if (!problems.isEmpty()) {
+                        warn(crd, Json.key(resource), problems.get(0));
+                    } else if (hasRules) {
+                        undecided.add(Json.key(resource));
+                    }
+                });
+            } catch (ApiException e) {
+                if (e.code() != 403) { // the caches report a forbidden namespace
+                    throw e;
+                }
+            }
+        }
+        for (ResourceKey key : undecided) {
+            long began = scheduler.nanoTime();
+            requests.send(() -> askServer(hub, key)).ifPresent(problem -> warn(crd, key, problem));
+            requests.pauseAfter(began);
+        }
+        return true;
+    }
+
+    private Optional<String> askServer(KindRef kind, ResourceKey key) {
+        var request = ApiRequest.of(ApiRequest.Method.PATCH, kind.path(key))
+                .with("dryRun", "All")
+                .withBody("application/merge-patch+json", "{}");
+        try (ApiResponse response = api.send(request)) {
+            if (response.status() == 422) {
+                return Optional.of(ApiException.of(request, response).status()
+                        + ". Until that is corrected, Kubernetes refuses its status and its finalizers too");
+            }
+            if (response.status() == 429 || response.status() >= 500) {
+                throw ApiException.of(request, response);
+            }
+            return Optional.ofNullable(response.headers().get("warning"))
+                    .map(header -> header.replaceFirst("^299 - \"(.*)\"$", "$1"));
+        }
+    }
+
+    private static void warn(Crd crd, ResourceKey key, String problem) {
+        LOG.warn("a stored resource is no longer valid: correct it crd={} object={} problem=\"{}\"", crd, key, problem);
+    }
+}

@@ -8,14 +8,14 @@ import java.util.Map;
 /**
  * The databases of a PostgreSQL server. The comment of a database is its owner key.
  *
- * <p>No transaction can both create a database and comment on it. So a new database is closed, and is recognized by the comment of its
- * role until an update has opened it.
+ * <p>No transaction can both create a database and comment on it, and the application may overwrite the comment. So a database is also
+ * recognized by the comment of its role, which has the same name. A new database is closed until an update has set its permissions.
  */
 final class PostgresCatalogs implements ExternalClient<Catalog> {
     private static final String DATABASES_WITH_COMMENT = """
             SELECT datname, pg_get_userbyid(datdba), datallowconn, oid FROM pg_database
-            WHERE coalesce(shobj_description(oid, 'pg_database'),
-                           CASE WHEN NOT datallowconn THEN shobj_description(datdba, 'pg_authid') END) = ?""";
+            WHERE ? IN (shobj_description(oid, 'pg_database'),
+                CASE WHEN datname = pg_get_userbyid(datdba) THEN shobj_description(datdba, 'pg_authid') END)""";
 
     @Override
     public Map<String, Catalog> list(ExternalCall call) throws Exception {

@@ -107,6 +107,7 @@ class DatabaseOperatorIT {
                 "user");
         awaitReady("one");
         logIn("one", "one_shop_user", "CREATE TABLE orders AS SELECT 'tea'");
+        logIn("one", "one_shop_user", "COMMENT ON DATABASE one_shop IS 'from a migration'");
         assertThat(postgres.ask("SELECT oid FROM pg_database WHERE datname = 'one_shop'"))
                 .containsExactly(Json.text(get("one"), "status", "oid"));
 

@@ -12,7 +12,8 @@ import java.util.Map;
 public interface ExternalClient<D> {
     /**
      * Returns all objects of {@link ExternalCall#owner()} by their names, and no others: the library may change or delete each of
-     * them. Include those that are still being created or deleted. If the answer may be incomplete, throw.
+     * them. Include those that are still being created or deleted. If the answer may be incomplete, throw. If the objects
+     * lie within another object that does not exist, as the queues of a virtual host, return an empty map.
      */
     Map<String, D> list(ExternalCall call) throws Exception;
 

@@ -2,14 +2,17 @@ package io.operatorlib.internal.access;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
@@ -31,7 +34,7 @@ import org.slf4j.Logger;
  * Keeps the operator's permissions in a watched namespace that is being deleted, until its resources there are cleaned up.
  *
  * <p><b>Flow.</b> A namespace begins to terminate → the RoleBinding with the label {@link #NAME} gets the finalizer of that name →
- * Kubernetes deletes the namespace's content, five seconds later → the operator's last finalizer leaves a resource → the binding is
+ * Kubernetes deletes the namespace's content, five seconds later → the operator's last finalizer leaves a resource or a Secret → the binding is
  * released. It refers to a ClusterRole, so one write ends all permissions, including that for this write.
  *
  * <p><b>Guarantees.</b> The binding has no finalizer at other times, nor if the operator's own namespace is terminating, so an
@@ -186,17 +189,23 @@ public final class CleanupAccess {
     }
 
     private boolean awaitsCleanup(Controller<?, ?> controller, String namespace) {
+        List<String> onSecrets = SecretNeeds.listFinalizers(controller);
+        return hasFinalizer(KindRef.of(controller.kind()), namespace, controller.finalizers())
+                || (!onSecrets.isEmpty() && hasFinalizer(BuiltInKinds.of(V1Secret.class), namespace, onSecrets));
+    }
+
+    private boolean hasFinalizer(KindRef kind, String namespace, List<String> finalizers) {
         var present = new HashSet<String>();
         try {
             client.list(
-                    ListQuery.all(KindRef.of(controller.kind())).in(namespace).onlyMetadata(),
+                    ListQuery.all(kind).in(namespace).onlyMetadata(),
                     resource -> present.addAll(finalizersOf(resource)));
         } catch (ApiException e) {
             if (!e.kindNotServed()) {
                 throw e;
             }
         }
-        return !Collections.disjoint(present, controller.finalizers());
+        return !Collections.disjoint(present, finalizers);
     }
 
     private static List<String> finalizersOf(JsonObject object) {

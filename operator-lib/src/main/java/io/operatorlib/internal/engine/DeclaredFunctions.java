@@ -9,11 +9,10 @@ import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.kube.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,12 +57,11 @@ public record DeclaredFunctions<S, T>(
             throw new IllegalArgumentException("the finalizer " + cleanup.finalizer()
                     + " has a cleanup already: join the two plans with Plan.and");
         }
-        return new DeclaredFunctions<>(
-                name,
-                reconciler,
-                Stream.concat(cleanups.stream(), Stream.of(cleanup))
-                        .sorted(Comparator.comparing(DeclaredCleanup::last))
-                        .toList());
+        // ordinary cleanups run in the order of their declaration, and then those of external systems in the opposite
+        // order
+        var all = new ArrayList<>(cleanups);
+        all.add((int) cleanups.stream().filter(each -> !each.last()).count(), cleanup);
+        return new DeclaredFunctions<>(name, reconciler, List.copyOf(all));
     }
 
     private boolean hasCleanup(String finalizer) {

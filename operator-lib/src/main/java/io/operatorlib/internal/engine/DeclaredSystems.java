@@ -8,7 +8,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.credentials.SecretNeeds;
+import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.engine.systems.DeclaredListing;
 import io.operatorlib.internal.engine.systems.ExternalWrite;
@@ -23,7 +23,7 @@ import java.util.Set;
 
 /** Declares an external system on a controller, as polls, a handler and a cleanup. */
 public final class DeclaredSystems {
-    /** So many calls can be ahead of one: the polls and the workers of a few controllers. Its deadline includes their turns. */
+    /** So many calls can be ahead of a write: the polls and the workers of a few controllers. Its deadline includes their turns. */
     private static final int QUEUED_CALLS = 64;
 
     private DeclaredSystems() {}
@@ -50,7 +50,7 @@ public final class DeclaredSystems {
     private static <S, T, D> Controller<S, T> addListing(
             Controller<S, T> controller, SystemSettings<S, T> system, SystemSettings.KindWithClient<D> kind) {
         return controller.polls(
-                kind.kind().type(), system.interval(), deadlineOf(system), new DeclaredListing<>(system, kind));
+                kind.kind().type(), system.interval(), system.deadline(), new DeclaredListing<>(system, kind));
     }
 
     private static Duration deadlineOf(SystemSettings<?, ?> system) {

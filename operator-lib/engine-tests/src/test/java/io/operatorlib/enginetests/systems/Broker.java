@@ -64,6 +64,7 @@ final class Broker implements AutoCloseable {
 
     UnaryOperator<Operator> extension = operator -> operator;
     Predicate<Spec> hangs = spec -> false;
+    int requestsPerListing;
     Duration lag = Duration.ZERO;
     Reconciler<Spec, Status> reconciler = Broker::planAll;
 
@@ -102,6 +103,9 @@ final class Broker implements AutoCloseable {
             assertThat(call.credential("token")).isEqualTo("t0ken");
             calls.add(new Call(sim.elapsed(), what));
             fault.accept(what, call);
+            for (int i = 0; what.startsWith("list") && i < requestsPerListing; i++) {
+                call.beginRequest();
+            }
             if (hangs.test(call.spec(Spec.class))) {
                 ports.scheduler().sleep(Duration.ofSeconds(20));
                 throw new IOException("timeout");

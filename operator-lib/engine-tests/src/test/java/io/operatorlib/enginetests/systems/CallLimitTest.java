@@ -107,4 +107,18 @@ class CallLimitTest {
         broker.settle();
         assertThat(names).allMatch(broker::isReady);
     }
+
+    @Test
+    void waitingForTheLimitDoesNotCountAgainstTheDeadlineOfAListing() {
+        broker.reconciler = Broker::planQueues;
+        broker.requestsPerListing = 100;
+        broker.start(system -> system.callsPerSecond(10).deadline(Duration.ofSeconds(1)));
+
+        broker.declare("a", 1, "in");
+        broker.declare("a", 2, "in");
+        assertThat(broker.isReady("a")).isTrue();
+
+        broker.delete("a");
+        assertThat(broker.exists("a")).isFalse();
+    }
 }

@@ -19,9 +19,12 @@ import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
 import io.operatorlib.external.ExternalSystem;
+import io.operatorlib.internal.engine.DeclaredFunctions;
+import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -388,5 +391,49 @@ class ExternalObjectsTest {
         broker.delete("a");
 
         assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void anAnnotationThatKeepsTheObjectsStopsTheirDeletion() {
+        broker.start(system -> system.callsPerSecond(1)
+                .keptIf(tenant -> tenant.meta().annotations().containsKey("keep")));
+        broker.declare("a", 1, "x", "y", "z");
+        broker.cluster.delete(TENANT, "a");
+        broker.sim.eventually(
+                Duration.ofMinutes(1),
+                "a queue is gone",
+                () -> broker.queues.objects().size() < 3);
+
+        broker.patch("a", "{'metadata':{'annotations':{'keep':''}}}");
+
+        assertThat(broker.queues.objects()).containsOnlyKeys("x", "y");
+    }
+
+    @Test
+    void anEncodedCredentialIsRemovedFromAnError() {
+        broker.start();
+        broker.cluster.patch(Broker.SECRETS + "/admin", "{\"stringData\":{\"key\":\"open sesame!\"}}");
+        broker.fault = (what, call) -> {
+            throw new UncheckedIOException(new IOException(
+                    "400 for /?key=" + URLEncoder.encode(call.credential("key"), StandardCharsets.UTF_8)));
+        };
+
+        broker.declare("a", 1);
+
+        assertThat(broker.status("a")).contains("/?key=***").doesNotContain("sesame");
+    }
+
+    @Test
+    void theLastDeclaredSystemIsCleanedUpFirst() {
+        var controller = Controller.of(TENANT)
+                .manages(ExternalSystem.of(TENANT, "example.com/first", Meta::name)
+                        .kind(Broker.USER, broker.users))
+                .manages(ExternalSystem.of(TENANT, "example.com/second", Meta::name)
+                        .kind(QUEUE, broker.queues))
+                .cleanup("example.com/backup", seen -> Plan.withoutStatus());
+
+        assertThat(DeclaredFunctions.of(controller).cleanups())
+                .extracting(DeclaredCleanup::finalizer)
+                .containsExactly("example.com/backup", "example.com/second", "example.com/first");
     }
 }

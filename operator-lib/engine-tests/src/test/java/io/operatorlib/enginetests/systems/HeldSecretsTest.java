@@ -4,8 +4,16 @@ import static io.operatorlib.enginetests.systems.Broker.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
+import io.operatorlib.Plan;
+import io.operatorlib.internal.access.CleanupAccess;
+import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,5 +82,39 @@ class HeldSecretsTest {
     private boolean isHeld(String name) {
         return !Json.list(broker.cluster.get(SECRETS + "/" + name).orElseThrow(), "metadata", "finalizers")
                 .isEmpty();
+    }
+
+    @Test
+    void theOperatorKeepsItsRoleInADeletedNamespaceUntilTheSecretIsReleased() {
+        var controller = Controller.of(Broker.TENANT)
+                .cleanup("example.com/a", seen -> Plan.withoutStatus())
+                .cleanupNeeds("example.com/a", tenant -> Set.of("admin"));
+        String team = "/api/v1/namespaces/team";
+        String bindings = "/apis/rbac.authorization.k8s.io/v1/namespaces/team/rolebindings";
+        BiConsumer<String, String> create =
+                (path, json) -> broker.cluster.create(path, Json.parse(json).toString());
+        create.accept("/api/v1/namespaces", "{metadata: {name: team}}");
+        create.accept(
+                team + "/secrets",
+                "{metadata: {name: admin, finalizers: %s}}"
+                        .formatted(Json.array(SecretNeeds.listFinalizers(controller))));
+        create.accept(
+                bindings,
+                "{metadata: {name: own, labels: {'operatorlib.io/cleanup': tenants}}, roleRef: {kind: ClusterRole, name: own},"
+                        + " subjects: [{kind: ServiceAccount, name: own, namespace: default}]}");
+        broker.cluster.operator(ports -> CleanupAccess.start(
+                ports.kubeApi(),
+                ports.scheduler(),
+                new CleanupAccess.Settings("tenants", List.of("team"), List.of(controller))));
+        Supplier<List<?>> finalizers =
+                () -> Json.list(broker.cluster.get(bindings + "/own").orElseThrow(), "metadata", "finalizers");
+
+        broker.cluster.delete(team);
+        broker.sim.pass(Duration.ofSeconds(10));
+        assertThat(finalizers.get()).hasSize(1);
+
+        broker.cluster.patch(team + "/secrets/admin", "{\"metadata\":{\"finalizers\":null}}");
+        broker.sim.pass(Duration.ofSeconds(10));
+        assertThat(finalizers.get()).isEmpty();
     }
 }

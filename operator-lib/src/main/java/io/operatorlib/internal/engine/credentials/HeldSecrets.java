@@ -15,6 +15,7 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.observe.NeededSecret;
+import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -212,6 +213,9 @@ public final class HeldSecrets<S, T> {
                 }
             });
         } catch (RuntimeException e) {
+            if (key.name().isEmpty() && e instanceof ApiException refusal && refusal.code() == 403) {
+                return; // once the namespace can be watched, the deletion of a Secret leads to its check
+            }
             LOG.warn("a Secret could not be released yet object={} problem=\"{}\"", key, e.getMessage());
             schedule(key, RETRY);
         }

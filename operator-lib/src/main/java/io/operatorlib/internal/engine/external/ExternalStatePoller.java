@@ -366,7 +366,9 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         try {
             seen = observer.read(resource, outcomes.of(slot.key()), this::shown);
             Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
-            state = kind.isPresent() ? Polled.answer(kind.get().list(seen)) : observer.poll(observation, seen);
+            state = kind.isPresent()
+                    ? Polled.answer(kind.get().list(seen, wait -> table.extend(poll, wait)))
+                    : observer.poll(observation, seen);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             state = Polled.failed("interrupted", Cause.Type.SOURCE_FAILED);

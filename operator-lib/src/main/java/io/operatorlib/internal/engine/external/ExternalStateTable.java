@@ -76,7 +76,7 @@ final class ExternalStateTable {
         private final Slot slot;
         private final long actions;
         private final long began;
-        private final long deadline;
+        private long deadline;
         private boolean overdue;
         private boolean retry;
         private boolean inputChanged;
@@ -445,6 +445,11 @@ final class ExternalStateTable {
         boolean reports = entry.reports;
         entry.reports = false;
         return reports && change != Change.CHANGED ? Change.SAME_BUT_AWAITED : change;
+    }
+
+    /** Moves the deadline of a poll by a time in which it waits for the library, and not for its source. */
+    synchronized void extend(Poll poll, Duration time) {
+        poll.deadline += time.toNanos();
     }
 
     /** Gives up the polls that exceeded their deadline, and returns them. */

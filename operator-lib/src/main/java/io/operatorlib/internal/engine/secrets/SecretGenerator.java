@@ -19,6 +19,7 @@ import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
+import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.engine.write.DesiredObject;
@@ -375,7 +376,12 @@ public final class SecretGenerator<S, T> {
                 throw new StepRefusedException(
                         StepRefusedException.SECRET_TERMINATING,
                         target + " is being deleted, and waits for the finalizers "
-                                + Json.list(live, "metadata", "finalizers"));
+                                + Json.list(live, "metadata", "finalizers")
+                                + (Json.list(live, "metadata", "finalizers")
+                                                .toString()
+                                                .contains(SecretNeeds.FINALIZER_PREFIX)
+                                        ? ". A cleanup needs it: save its values, remove that finalizer, and create it again"
+                                        : ""));
             }
             if (!secret.isRenewable() && !Collections.disjoint(missing, known)) {
                 throw new StepRefusedException(

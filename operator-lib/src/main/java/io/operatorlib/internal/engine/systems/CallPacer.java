@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.systems;
 import com.google.common.collect.Comparators;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Spaces the calls of one external system evenly, in the order in which they ask, and keeps the pause for which the system has asked. */
 public final class CallPacer {
@@ -27,7 +28,7 @@ public final class CallPacer {
     }
 
     /** Waits until a call may begin. Returns false during a pause, because no thread should be held for that long. */
-    boolean awaitTurn() throws InterruptedException {
+    boolean awaitTurn(Consumer<Duration> queued) throws InterruptedException {
         if (!untilResumed().isZero()) {
             return false;
         }
@@ -38,6 +39,7 @@ public final class CallPacer {
             next = now + wait + gap.toNanos();
         }
         if (wait > 0) {
+            queued.accept(Duration.ofNanos(wait));
             scheduler.sleep(Duration.ofNanos(wait));
         }
         return untilResumed().isZero();

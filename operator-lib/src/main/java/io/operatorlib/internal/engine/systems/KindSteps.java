@@ -117,7 +117,7 @@ final class KindSteps<S, T, D> {
             String what, String name, Object value, Optional<String> password, ManagedKind.Write<D> write) {
         return new ExternalWrite(what + "the " + kind + " " + name, value, context -> {
             if (managed.ageOf(latest).compareTo(RECENT) > 0) {
-                latest = managed.list(from.seen());
+                latest = managed.list(from.seen(), wait -> {});
             }
             if (!latest.containsKey(name)) {
                 throw new StaleObservationException("the " + kind + " " + name + " is no longer listed");

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.systems;
 
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Maps;
 import io.operatorlib.ActionContext;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -97,8 +99,9 @@ public final class ManagedKind<S, T, D> {
         return Duration.ofNanos(scheduler.nanoTime() - listing.ended());
     }
 
-    public Listing list(Observed<S, T> seen) throws Exception {
-        RunningCall call = begin(seen, Optional.empty(), system::deadline);
+    /** @param queued learns of each wait for the rate limit, before it begins */
+    public Listing list(Observed<S, T> seen, Consumer<Duration> queued) throws Exception {
+        RunningCall call = begin(seen, Optional.empty(), system::deadline, queued);
         try {
             return new Listing(client.list(call), scheduler.nanoTime(), findCredentials(seen));
         } catch (Exception e) {
@@ -110,7 +113,7 @@ public final class ManagedKind<S, T, D> {
     }
 
     void write(Observed<S, T> seen, Optional<String> password, ActionContext context, Write<D> write) throws Exception {
-        RunningCall call = begin(seen, password, () -> context.timeout(system.deadline()));
+        RunningCall call = begin(seen, password, () -> context.timeout(system.deadline()), wait -> {});
         var unused = context.remainingTime(); // also for a client that never asks
         try {
             write.call(client, call);
@@ -126,10 +129,15 @@ public final class ManagedKind<S, T, D> {
         if (current.apply(planned.key())
                 .filter(now -> now.uid().equals(planned.uid())
                         && now.generation() == planned.generation()
-                        && now.labels().equals(planned.labels()))
+                        && now.labels().equals(planned.labels())
+                        && annotationsOfUsers(now).equals(annotationsOfUsers(planned)))
                 .isEmpty()) {
             throw new StaleObservationException("the resource has been edited");
         }
+    }
+
+    private static Map<String, String> annotationsOfUsers(Meta resource) {
+        return Maps.filterKeys(resource.annotations(), key -> !key.contains("operatorlib.io/"));
     }
 
     Optional<String> findSecretName(Observed<S, T> seen) {
@@ -148,7 +156,8 @@ public final class ManagedKind<S, T, D> {
                 .isPresent();
     }
 
-    private RunningCall begin(Observed<S, T> seen, Optional<String> password, Supplier<Duration> remaining)
+    private RunningCall begin(
+            Observed<S, T> seen, Optional<String> password, Supplier<Duration> remaining, Consumer<Duration> queued)
             throws InterruptedException {
         String owner = system.owner().apply(seen.meta());
         if (owner.isBlank()) {
@@ -158,8 +167,8 @@ public final class ManagedKind<S, T, D> {
         Optional<NeededSecret> credentials = findSecretName(seen)
                 .map(name -> NeededSecret.find(seen, name)
                         .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
-        RunningCall.awaitTurn(pacer);
-        return new RunningCall(owner, seen.spec(), credentials, password, pacer, remaining);
+        RunningCall.awaitTurn(pacer, queued);
+        return new RunningCall(owner, seen.spec(), credentials, password, pacer, remaining, queued);
     }
 
     void forget(ResourceKey resource) {

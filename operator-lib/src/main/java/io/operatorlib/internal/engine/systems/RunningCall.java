@@ -1,15 +1,19 @@
 package io.operatorlib.internal.engine.systems;
 
 import com.google.common.base.Throwables;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.RetryAfterException;
 import io.operatorlib.internal.engine.observe.NeededSecret;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,6 +33,7 @@ final class RunningCall implements ExternalCall {
     private final Optional<String> password;
     private final CallPacer pacer;
     private final Supplier<Duration> remaining;
+    private final Consumer<Duration> queued;
     private int requests;
 
     /** @param remaining throws if no request may begin */
@@ -38,14 +43,16 @@ final class RunningCall implements ExternalCall {
             Optional<NeededSecret> credentials,
             Optional<String> password,
             CallPacer pacer,
-            Supplier<Duration> remaining) {
+            Supplier<Duration> remaining,
+            Consumer<Duration> queued) {
+        this.queued = queued;
         this.owner = owner;
         this.spec = spec;
         this.credentials = credentials;
         this.password = password;
         this.pacer = pacer;
         this.remaining = remaining;
-        password.ifPresent(secrets::add);
+        password.ifPresent(this::conceal);
     }
 
     @Override
@@ -65,9 +72,17 @@ final class RunningCall implements ExternalCall {
         String value = secret.read(key)
                 .orElseThrow(() -> refuse("the Secret " + secret.name() + " has no key " + key + ": add it"));
         if (value.length() >= SHORTEST_SECRET) {
-            secrets.add(value);
+            conceal(value);
         }
         return value;
+    }
+
+    /** An error may repeat a value as the request has encoded it, in a URL or in JSON. */
+    private void conceal(String value) {
+        String bare = value.isBlank() ? value : value.strip();
+        String inForm = URLEncoder.encode(bare, StandardCharsets.UTF_8);
+        String inJson = new JsonPrimitive(bare).toString();
+        secrets.addAll(List.of(bare, inForm, inForm.replace("+", "%20"), inJson.substring(1, inJson.length() - 1)));
     }
 
     /** Takes note of what the client has thrown, and returns it without secrets: many systems repeat the request in their error. */
@@ -105,13 +120,13 @@ final class RunningCall implements ExternalCall {
     @Override
     public Duration beginRequest() throws InterruptedException {
         if (requests++ > 0) {
-            awaitTurn(pacer);
+            awaitTurn(pacer, queued);
         }
         return remaining.get();
     }
 
-    static void awaitTurn(CallPacer pacer) throws InterruptedException {
-        if (!pacer.awaitTurn()) {
+    static void awaitTurn(CallPacer pacer, Consumer<Duration> queued) throws InterruptedException {
+        if (!pacer.awaitTurn(queued)) {
             throw new RetryAfterException(Duration.ZERO, PAUSED);
         }
     }

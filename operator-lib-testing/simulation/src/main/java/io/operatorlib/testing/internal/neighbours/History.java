@@ -2,7 +2,7 @@ package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.credentials.SecretNeeds;
+import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;

@@ -1,11 +1,9 @@
-package io.operatorlib.internal.engine.credentials;
+package io.operatorlib.internal.engine.observe;
 
 import io.operatorlib.Controller;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.observe.NamedObjects;
-import io.operatorlib.internal.engine.observe.NeededSecret;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
 import java.util.ArrayList;
@@ -29,14 +27,14 @@ public record SecretNeeds<S, T>(List<Need<S, T>> all) implements Function<Resour
     public record Need<S, T>(
             String cleanup, Function<Resource<S, T>, Set<String>> names, Predicate<Resource<S, T>> held) {
         /** The Secrets that have to stay for a resource. */
-        Set<String> findHeld(Resource<S, T> resource) {
+        public Set<String> findHeld(Resource<S, T> resource) {
             boolean cleanedUp =
                     resource.meta().deleting() && !resource.meta().finalizers().contains(cleanup);
             return cleanedUp || !held.test(resource) ? Set.of() : names.apply(resource);
         }
 
         /** The finalizer on the Secrets. It is stored, so it must be the same in every release. */
-        String finalizer(KindRef kind) {
+        public String finalizer(KindRef kind) {
             return FINALIZER_PREFIX + Remembered.hashed(kind.plural(), kind.group() + " " + cleanup);
         }
     }
@@ -71,6 +69,13 @@ public record SecretNeeds<S, T>(List<Need<S, T>> all) implements Function<Resour
         others.removeIf(watched -> unpack(watched).isPresent());
         return DeprecatedTypes.withWatched(controller, others)
                 .references(NeededSecret.SELECTION, new SecretNeeds<>(List.copyOf(needs)));
+    }
+
+    /** The finalizers that a controller puts on Secrets. */
+    public static List<String> listFinalizers(Controller<?, ?> controller) {
+        return of(controller).all().stream()
+                .map(need -> need.finalizer(KindRef.of(controller.kind())))
+                .toList();
     }
 
     @Override

@@ -48,6 +48,9 @@ class TutorialE2E {
     private static final String CHAOS_SAMPLE =
             NEWCOMER ? "" : " -Doperatorlib.sim.every=20 -Doperatorlib.chaos.seeds=1";
 
+    /** Only a run with {@code -Drelease} may record a revision. */
+    private static final String RECORDS_NOTHING = " && test ! -e crd-revisions.txt";
+
     /** The later pages continue in the project of the first. The second ends by showing that no pod has restarted. */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // the usual ten for each page
@@ -136,7 +139,7 @@ class TutorialE2E {
                 var page = Page.read(
                         Checkout.file("docs/" + name + ".md"),
                         line -> line.replaceAll(FORWARDED_PORT + "|" + WEBHOOK_PORT, port)
-                                .replaceFirst("^mvn -q test$", "$0" + CHAOS_SAMPLE));
+                                .replaceFirst("^mvn -q test$", "$0" + CHAOS_SAMPLE + RECORDS_NOTHING));
                 reader.follow(NEWCOMER ? page : page.withoutClone());
             }
         } finally {

@@ -17,8 +17,14 @@ import java.util.List;
  * replace the CRD of an earlier release.
  *
  * <pre>{@code
- * CrdRevisions.verify(ShopOperator.operator(), Path.of("crd-revisions.txt"));
+ * Path file = Path.of("crd-revisions.txt");
+ * CrdRevisions.check(ShopOperator.operator(), file);
+ * if (System.getProperty("release") != null) {
+ *     CrdRevisions.record(ShopOperator.operator(), file);
+ * }
  * }</pre>
+ *
+ * <p>If every commit may be installed, call {@link #verify} instead, which records each revision at once.
  */
 public final class CrdRevisions {
     private CrdRevisions() {}
@@ -33,8 +39,35 @@ public final class CrdRevisions {
      *     versions with different fields without a conversion
      */
     public static void verify(Operator operator, Path file) {
+        boolean existed = Files.exists(file);
+        RevisionFiles files = compare(operator, file);
+        if (write(operator, files) && existed) {
+            throw new AssertionError("a new revision was added to " + file + ": commit the file and " + files.folder()
+                    + ", and run the test again");
+        }
+    }
+
+    /**
+     * Compares the CRDs of an operator with the {@linkplain #record recorded} revisions, and writes nothing. So a revision can
+     * change until it is released. A missing file means that nothing has been released.
+     *
+     * @throws AssertionError for the changes that {@link #verify} refuses
+     */
+    public static void check(Operator operator, Path file) {
+        compare(operator, file);
+    }
+
+    /**
+     * Checks the CRDs of an operator, and records their revisions as released. Commit the file, and the folder beside it.
+     *
+     * @throws AssertionError if {@link #check} fails; nothing is recorded then
+     */
+    public static void record(Operator operator, Path file) {
+        write(operator, compare(operator, file));
+    }
+
+    private static RevisionFiles compare(Operator operator, Path file) {
         try {
-            boolean existed = Files.exists(file);
             var files = new RevisionFiles(file);
             List<Crd> crds = new OperatorInternals(operator).crds();
             if (crds.isEmpty()) {
@@ -49,12 +82,18 @@ public final class CrdRevisions {
             if (!problems.isEmpty()) {
                 throw new AssertionError(String.join("\n", problems));
             }
-            if (files.record(crds) && existed) {
-                throw new AssertionError("a new revision was added to " + file + ": commit the file and "
-                        + files.folder() + ", and run the test again");
-            }
+            return files;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read or write " + file, e);
+        }
+    }
+
+    /** Tells whether a revision was new. */
+    private static boolean write(Operator operator, RevisionFiles files) {
+        try {
+            return files.record(new OperatorInternals(operator).crds());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read or write " + files.file(), e);
         }
     }
 }

@@ -24,10 +24,14 @@ class ${kind}OperatorTest {
         assertEquals("<h1>Q&amp;A</h1>\n<p>Is 1 &lt; 2?</p>\n", page);
     }
 
-    /** Rollbacks rely on the revision. The first run creates the file: commit it. */
+    /** Rollbacks rely on the revision. "mvn test -Drelease=1.0" records it: commit the file and its folder. */
     @Test
     void aChangedSchemaHasANewRevision() {
-        CrdRevisions.verify(${kind}Operator.operator(), Path.of("crd-revisions.txt"));
+        Path released = Path.of("crd-revisions.txt");
+        CrdRevisions.check(${kind}Operator.operator(), released);
+        if (System.getProperty("release") != null) {
+            CrdRevisions.record(${kind}Operator.operator(), released);
+        }
     }
 
     /** The whole operator, with an API server inside this JVM, in virtual time. */

@@ -2,6 +2,7 @@ package io.operatorlib.enginetests.crd;
 
 import static io.operatorlib.enginetests.crd.RollbackTest.NEW;
 import static io.operatorlib.enginetests.crd.RollbackTest.OLD;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Operator;
@@ -20,12 +21,41 @@ class CrdRevisionsTest {
     @TempDir
     Path folder;
 
+    private static Operator operator(Crd crd) {
+        return Operator.named("shops").crd(crd);
+    }
+
     private void verify(Crd crd) {
-        CrdRevisions.verify(Operator.named("shops").crd(crd), folder.resolve("revisions"));
+        CrdRevisions.verify(operator(crd), folder.resolve("revisions"));
     }
 
     private void assertFails(Crd crd, String message) {
         assertThatThrownBy(() -> verify(crd)).isInstanceOf(AssertionError.class).hasMessageContaining(message);
+    }
+
+    @Test
+    void aRevisionChangesFreelyUntilItIsRecorded() {
+        Path file = folder.resolve("revisions");
+        CrdRevisions.check(operator(NEW.revision(1)), file);
+        CrdRevisions.check(operator(OLD.revision(1)), file);
+        assertThat(folder).isEmptyDirectory();
+
+        CrdRevisions.record(operator(OLD.revision(1)), file);
+        assertThatThrownBy(() -> CrdRevisions.check(operator(NEW.revision(1)), file))
+                .hasMessageContaining("set .revision(2)");
+        CrdRevisions.check(operator(NEW.revision(2)), file);
+        CrdRevisions.check(operator(OLD.revision(2)), file);
+    }
+
+    @Test
+    void aReleaseIsRecordedWithoutAFailureUnlessItIsBreaking() {
+        Path file = folder.resolve("revisions");
+        verify(OLD.revision(1));
+        CrdRevisions.record(operator(NEW.revision(2)), file);
+
+        assertThatThrownBy(() -> CrdRevisions.record(operator(OLD.revision(3)), file))
+                .hasMessageContaining("cannot replace its revision 2");
+        verify(NEW.revision(2));
     }
 
     @Test

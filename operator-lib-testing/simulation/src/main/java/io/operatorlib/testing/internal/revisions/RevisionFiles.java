@@ -38,7 +38,7 @@ public final class RevisionFiles {
                 .toList();
     }
 
-    Path file() {
+    public Path file() {
         return file;
     }
 

@@ -21,7 +21,7 @@ final class TabScanner implements Scanner {
     private int openBrackets;
 
     TabScanner(String text, LoaderOptions options) {
-        reader = new StreamReader(text);
+        reader = new TextCursor(text);
         scanner = new ScannerImpl(reader, options);
         indentation = text.lines()
                 .mapToInt(line -> line.length() - line.stripLeading().length())

@@ -55,6 +55,7 @@ public record YamlReader(boolean strict, boolean typed) {
     /** The text of a file, in any encoding that {@link YamlText} knows. */
     public static String text(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
+            checkSize(Files.size(file)); // before it fills the heap; a pipe has no size, and is checked as it is read
             return text(in);
         }
     }
@@ -66,7 +67,7 @@ public record YamlReader(boolean strict, boolean typed) {
         return YamlText.decode(bytes);
     }
 
-    private static void checkSize(int size) {
+    private static void checkSize(long size) {
         if (size > MAX_SIZE) {
             throw new IllegalArgumentException("it is larger than " + (MAX_SIZE >> 20) + " MiB: split it");
         }

@@ -3,6 +3,7 @@ package io.operatorlib.crashtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
@@ -11,6 +12,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.Command;
 
 /** Tests the packaged jar. The samples in docs/samples use it beside Quarkus, Spring Boot and fabric8. */
 class ShadedJarIT {
@@ -39,10 +43,47 @@ class ShadedJarIT {
                               messageExpression: "self.currency + ' is no currency'"
             """;
 
+    private static Path findJar() throws Exception {
+        return Path.of(CrashTests.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+    }
+
+    @Test
+    void crdFilesAreComparedFromATestAndWithTheJarAlone(@TempDir Path folder) throws Exception {
+        Path released = Files.writeString(folder.resolve("released.yaml"), CRD);
+        Path next = Files.writeString(folder.resolve("next.yaml"), CRD.replace("currency: {", "money: {"));
+        String change = "shops.example.com v1 .spec.currency: field removed";
+
+        CrdChecks.verify(released, released);
+        assertThatThrownBy(() -> CrdChecks.verify(released, next)).hasMessageContaining(change);
+        assertThat(CrdChecks.findBreakingChanges(released, next)).containsExactly(change);
+        assertThatCheckEnds(released, next, 1, change);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, too large for the heap", "300, large.yaml: it is larger than 256 MiB"})
+    void anOversizedCrdFileDoesNotCountAsBreaking(long mebibytes, String message, @TempDir Path folder)
+            throws Exception {
+        Path large = Files.writeString(folder.resolve("large.yaml"), CRD);
+        try (var file = new RandomAccessFile(large.toFile(), "rw")) {
+            file.setLength(mebibytes << 20);
+        }
+        assertThatCheckEnds(large, large, 2, message);
+    }
+
+    private static void assertThatCheckEnds(Path released, Path next, int exitCode, String message) throws Exception {
+        var result = Command.of(Command.JAVA, "-Xmx32m", "-cp", findJar(), CrdChecks.class.getName(), released, next)
+                .run();
+        assertThat(result.output()).contains(message);
+        assertThat(result.exitCode()).isEqualTo(exitCode);
+    }
+
     @Test
     void allClassesResourcesAndServicesAreInOurPackage() throws Exception {
-        var location = CrashTests.class.getProtectionDomain().getCodeSource().getLocation();
-        try (var jar = new ZipFile(Path.of(location.toURI()).toFile())) {
+        try (var jar = new ZipFile(findJar().toFile())) {
             assertThat(jar.getName()).contains("crash-test-shaded");
             assertThat(jar.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName))
                     .filteredOn(name -> !name.startsWith("io/operatorlib/crashtest/")

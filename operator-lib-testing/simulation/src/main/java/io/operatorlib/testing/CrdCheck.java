@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * A check that fails when CRD files have a breaking change, whatever has written them. It needs no operator and no cluster.
@@ -19,7 +20,7 @@ import java.util.Map;
  * }</pre>
  *
  * <p>Each path is a file in YAML or JSON, or a folder with such files at any depth. CRDs are matched by their names, and other objects
- * are ignored.
+ * are ignored. So are Kubebuilder's patches, which set only the metadata or the conversion of a CRD.
  */
 public final class CrdCheck {
     private static final String USAGE = """
@@ -36,9 +37,13 @@ public final class CrdCheck {
      * @throws IllegalArgumentException if a path has no CRD, or a malformed one
      */
     public static void verify(Path released, Path next) {
-        var breaking = new CrdCompatibility(compare(released, next).changes(Impact.BREAKING));
+        var skipped = new StringBuilder();
+        CrdCompatibility all =
+                compare(released, next, line -> skipped.append('\n').append(line));
+        var breaking = new CrdCompatibility(all.changes(Impact.BREAKING));
         if (!breaking.unchanged()) {
-            throw new AssertionError("the CRDs in " + next + " cannot replace those in " + released + ":\n" + breaking);
+            throw new AssertionError(
+                    "the CRDs in " + next + " cannot replace those in " + released + ":\n" + breaking + skipped);
         }
     }
 
@@ -48,8 +53,12 @@ public final class CrdCheck {
      * @throws IllegalArgumentException if a path has no CRD, or a malformed one
      */
     public static CrdCompatibility compare(Path released, Path next) {
-        Map<String, CrdManifest> before = CrdFolder.read(released);
-        Map<String, CrdManifest> after = CrdFolder.read(next);
+        return compare(released, next, skipped -> {});
+    }
+
+    private static CrdCompatibility compare(Path released, Path next, Consumer<String> skipped) {
+        Map<String, CrdManifest> before = CrdFolder.read(released, skipped);
+        Map<String, CrdManifest> after = CrdFolder.read(next, skipped);
         var changes = new ArrayList<CrdChange>();
         before.forEach((name, old) -> {
             CrdManifest now = after.get(name);
@@ -87,13 +96,17 @@ public final class CrdCheck {
             return 2;
         }
         try {
-            CrdCompatibility report = compare(Path.of(arguments.get(0)), Path.of(arguments.get(1)));
+            CrdCompatibility report = compare(
+                    Path.of(arguments.get(0)), Path.of(arguments.get(1)), line -> err.println("crd-check: " + line));
             report.toString().lines().forEach(out::println);
             out.println(report.changes(Impact.BREAKING).size() + " breaking, "
                     + report.changes(Impact.RISKY).size() + " risky, "
                     + report.changes(Impact.SAFE).size() + " safe");
             return report.compatible() ? 0 : 1;
-        } catch (RuntimeException e) {
+        } catch (OutOfMemoryError e) {
+            err.println("crd-check: a file is too large for the heap: name only the files with CRDs, or raise -Xmx");
+            return 2;
+        } catch (RuntimeException | Error e) {
             // an uncaught exception would end the JVM with the code of a breaking change
             err.println("crd-check: " + (e instanceof IllegalArgumentException ? e.getMessage() : e));
             return 2;

@@ -49,6 +49,8 @@ class CrdCheckTest {
                             config: {type: object, x-kubernetes-preserve-unknown-fields: true}
             """;
 
+    private static final String HEAD = SHOPS.substring(0, SHOPS.indexOf("spec:"));
+
     @TempDir
     Path folder;
 
@@ -133,6 +135,50 @@ class CrdCheckTest {
                 });
         assertThat(run(good)).isEqualTo(2);
         assertThat(run(good, "")).isEqualTo(2);
+    }
+
+    @Test
+    void kubebuildersPatchesAreSkippedAndNamed() throws IOException {
+        Path released = save("released.yaml", SHOPS);
+        save("crd/bases/shops.yaml", SHOPS);
+        save("crd/kustomizeconfig.yaml", "namespace:\n- kind: CustomResourceDefinition");
+        save("crd/annotate.yaml", HEAD.replace("}", ", annotations: {cert-manager.io/inject-ca-from: a/b}}"));
+        save("crd/patches/webhook_in_shops.yaml", HEAD + "spec: {conversion: {strategy: Webhook}}");
+
+        assertThat(run(released, folder.resolve("crd"))).isZero();
+        assertThat(String.join("\n", output())).contains("annotate.yaml", "webhook_in_shops.yaml", "0 breaking");
+
+        save("crd/bases/shops.yaml", SHOPS.replace("currency", "money"));
+        assertThatThrownBy(() -> CrdCheck.verify(released, folder.resolve("crd")))
+                .hasMessageContainingAll("field removed", "webhook_in_shops.yaml");
+    }
+
+    @Test
+    void otherPatchesAndIncompleteCrdsAreRefusedBesideAWholeCrd() throws IOException {
+        Path whole = save("shops.yaml", SHOPS);
+        for (String text : List.of(
+                HEAD + "spec: {versions: [{name: v1, served: false}]}",
+                HEAD + "spec:",
+                HEAD.replace("shops", "carts"),
+                SHOPS.replace("\nspec:", "\nspecs:"),
+                SHOPS.replace("group:", "groups:"))) {
+            save("other.yaml", text);
+            assertThat(run(whole, folder)).as(text).isEqualTo(2);
+            assertThat(output()).singleElement().asString().contains("other.yaml", "looks like a patch");
+        }
+    }
+
+    @Test
+    void anErrorDoesNotCountAsBreaking() throws IOException {
+        String file = save("shops.yaml", SHOPS).toString();
+        var failing = new PrintStream(printed, true, StandardCharsets.UTF_8) {
+            @Override
+            public void println(String line) {
+                throw new StackOverflowError();
+            }
+        };
+        assertThat(CrdCheck.run(List.of(file, file), failing, new PrintStream(printed, true, StandardCharsets.UTF_8)))
+                .isEqualTo(2);
     }
 
     @Test

@@ -19,6 +19,8 @@ public final class CrdFiles {
 
     private static final String API_VERSION = "apiextensions.k8s.io/v1";
 
+    private static final String IF_PATCH = ". It looks like a patch: if it is one, use the output of kubectl kustomize";
+
     /** The keywords of a schema whose values are data, in which an empty text has a meaning. */
     private static final Set<String> DATA = Set.of("default", "example");
 
@@ -33,9 +35,13 @@ public final class CrdFiles {
      * @throws IllegalArgumentException if the text or one of its CRDs is malformed
      */
     public static List<CrdManifest> parse(String text) {
+        return listDocuments(text).stream().map(CrdFiles::normalize).toList();
+    }
+
+    /** The documents that have the kind of a CRD, which may be patches or malformed. */
+    public static List<JsonObject> listDocuments(String text) {
         return YamlReader.KUBECTL.objects(text).stream()
                 .filter(object -> Json.text(object, "kind").equals(KIND))
-                .map(CrdFiles::normalize)
                 .toList();
     }
 
@@ -56,7 +62,12 @@ public final class CrdFiles {
         return named.get(0);
     }
 
-    private static CrdManifest normalize(JsonObject json) {
+    /**
+     * The CRD in a document, which is changed in place.
+     *
+     * @throws IllegalArgumentException if it is incomplete or malformed
+     */
+    public static CrdManifest normalize(JsonObject json) {
         var crd = new CrdManifest(json);
         String subject = "the CRD " + crd.name();
         require(
@@ -65,7 +76,8 @@ public final class CrdFiles {
         JsonObject spec = Json.object(json, "spec");
         require(
                 crd.name().equals(Json.text(spec, "names", "plural") + "." + Json.text(spec, "group")),
-                subject + " must be named after its spec.names.plural and spec.group");
+                subject + " must be named after its spec.names.plural and spec.group"
+                        + (spec.has("group") ? "" : IF_PATCH));
         List<JsonObject> versions = Json.objects(spec, "versions");
         require(
                 versions.stream()

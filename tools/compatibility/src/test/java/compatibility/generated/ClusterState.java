@@ -48,8 +48,12 @@ final class ClusterState {
 
     /** The present objects, and the calls since the last description. */
     JsonObject describe() {
+        return describe(COLLECTIONS);
+    }
+
+    JsonObject describe(List<String> collections) {
         var state = new JsonObject();
-        for (String collection : COLLECTIONS) {
+        for (String collection : collections) {
             String plural = collection.substring(collection.lastIndexOf('/') + 1);
             for (JsonObject object : cluster.list(collection)) {
                 JsonObject metadata = object.getAsJsonObject("metadata");

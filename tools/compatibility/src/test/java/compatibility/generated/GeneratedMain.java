@@ -74,6 +74,7 @@ public final class GeneratedMain {
         all.addAll(histories);
         int every = Math.max(1, Integer.getInteger("compatibility.programs.every", 1));
         List<String> selected = new ArrayList<>(Installations.NAMES);
+        selected.addAll(words.sequences.keySet());
         for (int i = 0; i < all.size(); i += every) {
             selected.add(all.get(i));
         }
@@ -84,6 +85,9 @@ public final class GeneratedMain {
         try {
             if (Installations.NAMES.contains(program)) {
                 return Installations.describe(program);
+            }
+            if (words.sequences.containsKey(program)) {
+                return Vocabulary.lookUp(words.sequences, program).get();
             }
             return program.startsWith(HISTORY) ? playHistory(words, program) : ProgramRun.play(words, program);
         } catch (InvocationTargetException e) {

@@ -1,5 +1,6 @@
 package compatibility.generated;
 
+import com.google.gson.JsonObject;
 import compatibility.generated.App.Part;
 import compatibility.generated.App.Spec;
 import compatibility.generated.App.Status;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The words of which programs consist. A program is a line such as {@code generate waiting:job prune @restarted}: the parts of its
@@ -32,6 +34,9 @@ final class Vocabulary {
 
     /** For the words before a seed, the method of the release's own generator that draws the history. */
     final Map<String, String> histories = new LinkedHashMap<>(Map.of("history ", "seeded"));
+
+    /** The programs that are sequences of releases, by name. Each returns the state after each release. */
+    final Map<String, Supplier<JsonObject>> sequences = new LinkedHashMap<>();
 
     /** A program with each set of rules. The order varies, so that a regular sample has each word with all rules. */
     List<String> listVariants(String program) {

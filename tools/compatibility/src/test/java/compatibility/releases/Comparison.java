@@ -109,6 +109,7 @@ record Comparison(Release release, Map<String, String> options, String compatibi
                 .filter(file -> !className(file).startsWith(SINCE)
                         || Version.parse(className(file)
                                                 .substring(SINCE.length())
+                                                .replaceFirst("_\\p{Alpha}+$", "")
                                                 .replace('_', '.'))
                                         .compareTo(released)
                                 <= 0)

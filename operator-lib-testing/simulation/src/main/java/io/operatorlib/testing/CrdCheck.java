@@ -3,7 +3,10 @@ package io.operatorlib.testing;
 import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.crd.CrdCompatibility;
+import io.operatorlib.internal.schema.Advice;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.DefinitionDiff;
+import io.operatorlib.internal.schema.SchemaChange;
 import io.operatorlib.testing.internal.revisions.CrdFolder;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -37,13 +40,13 @@ public final class CrdCheck {
      * @throws IllegalArgumentException if a path has no CRD, or a malformed one
      */
     public static void verify(Path released, Path next) {
-        var skipped = new StringBuilder();
+        var notes = new StringBuilder();
         CrdCompatibility all =
-                compare(released, next, line -> skipped.append('\n').append(line));
+                compare(released, next, line -> notes.append('\n').append(line));
         var breaking = new CrdCompatibility(all.changes(Impact.BREAKING));
         if (!breaking.unchanged()) {
             throw new AssertionError(
-                    "the CRDs in " + next + " cannot replace those in " + released + ":\n" + breaking + skipped);
+                    "the CRDs in " + next + " cannot replace those in " + released + ":\n" + breaking + notes);
         }
     }
 
@@ -53,22 +56,22 @@ public final class CrdCheck {
      * @throws IllegalArgumentException if a path has no CRD, or a malformed one
      */
     public static CrdCompatibility compare(Path released, Path next) {
-        return compare(released, next, skipped -> {});
+        return compare(released, next, notes -> {});
     }
 
-    private static CrdCompatibility compare(Path released, Path next, Consumer<String> skipped) {
-        Map<String, CrdManifest> before = CrdFolder.read(released, skipped);
-        Map<String, CrdManifest> after = CrdFolder.read(next, skipped);
+    private static CrdCompatibility compare(Path released, Path next, Consumer<String> notes) {
+        Map<String, CrdManifest> before = CrdFolder.read(released, notes);
+        Map<String, CrdManifest> after = CrdFolder.read(next, notes);
         var changes = new ArrayList<CrdChange>();
         before.forEach((name, old) -> {
             CrdManifest now = after.get(name);
             if (now == null) {
                 changes.add(new CrdChange(Impact.BREAKING, name, "CRD removed"));
             } else {
-                CrdCompatibility.between(old.json().toString(), now.json().toString())
-                        .changes()
-                        .forEach(change -> changes.add(
-                                new CrdChange(change.impact(), name + " " + change.where(), change.what())));
+                List<SchemaChange> found = new DefinitionDiff(old.json(), now.json()).changes();
+                new Advice(old, now, found).forFile().ifPresent(notes);
+                found.forEach(change ->
+                        changes.add(new CrdChange(change.impact(), name + " " + change.where(), change.what())));
             }
         });
         after.keySet().stream()

@@ -210,4 +210,21 @@ class CrdCheckTest {
                 Json.object(value).entrySet().stream()
                         .flatMap(member -> Stream.concat(Stream.of(member), listMembers(member.getValue()))));
     }
+
+    @Test
+    void thePrintedAnnotationAcceptsANarrowerValidationOnce() throws IOException {
+        String annotation = "operatorlib.io/accepted-narrowing: \"1\"";
+        String narrower = SHOPS.replace("required: []", "required: [currency]");
+        String accepted = narrower.replace("example.com}", "example.com, annotations: {" + annotation + "}}");
+        Path released = save("a.yaml", SHOPS);
+
+        assertThat(run(released, save("b.yaml", narrower))).isEqualTo(1);
+        assertThat(output().get(0)).contains(annotation);
+        assertThat(run(released, save("b.yaml", accepted))).isZero();
+        assertThat(run(released, save("c.yaml", accepted.replace("type: string", "type: integer"))))
+                .isEqualTo(1);
+        assertThat(run(folder.resolve("b.yaml"), save("c.yaml", accepted.replace("[currency]", "[currency, config]"))))
+                .isEqualTo(1);
+        assertThat(output().get(0)).contains("accepted-narrowing: \"2\"");
+    }
 }

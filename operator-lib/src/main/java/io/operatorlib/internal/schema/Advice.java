@@ -1,10 +1,8 @@
 package io.operatorlib.internal.schema;
 
 import io.operatorlib.internal.kube.SchemaRevision;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** What to do about the breaking changes from one CRD to another. The build and the start print the same calls. */
 public record Advice(CrdManifest before, CrdManifest after, List<SchemaChange> breaking) {
@@ -44,23 +42,14 @@ public record Advice(CrdManifest before, CrdManifest after, List<SchemaChange> b
         return text.toString();
     }
 
-    /** The annotations that accept changes of a file, each with its effect. */
-    public List<String> listAnnotations() {
-        var lines = new ArrayList<String>();
-        if (narrows()) {
-            long number = AcceptedNarrowing.propose(before, after);
-            lines.add("to accept the narrower validation, "
-                    + (needsRevision(number) ? "raise the revision to " + number + ", and " : "")
-                    + "set the annotation " + AcceptedNarrowing.ANNOTATION + ": \"" + number + '"' + warnOfRootRule());
-        }
-        if (!listDroppable().isEmpty()) {
-            lines.add("to give up the values of the removed fields, set the annotation " + DroppedFields.ANNOTATION
-                    + ": \""
-                    + Stream.concat(DroppedFields.in(after.json()).paths().stream(), listDroppable().stream())
-                            .collect(Collectors.joining(","))
-                    + '"');
-        }
-        return lines;
+    /** How the author of a file accepts its narrower validation; empty if there is none. */
+    public Optional<String> forFile() {
+        long number = AcceptedNarrowing.propose(before, after);
+        return Optional.of("to accept the narrower validation of " + after.name() + ", "
+                        + (needsRevision(number) ? "raise its revision to " + number + ", and " : "")
+                        + "give it the annotation " + AcceptedNarrowing.ANNOTATION + ": \"" + number
+                        + "\", as Crd.acceptNarrowing(" + number + ") does" + warnOfRootRule())
+                .filter(any -> narrows());
     }
 
     private boolean narrows() {

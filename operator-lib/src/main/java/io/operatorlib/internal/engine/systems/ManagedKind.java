@@ -129,6 +129,7 @@ public final class ManagedKind<S, T, D> {
         if (current.apply(planned.key())
                 .filter(now -> now.uid().equals(planned.uid())
                         && now.generation() == planned.generation()
+                        && now.finalizers().containsAll(planned.finalizers())
                         && now.labels().equals(planned.labels())
                         && annotationsOfUsers(now).equals(annotationsOfUsers(planned)))
                 .isEmpty()) {

@@ -218,7 +218,7 @@ final class Trial {
         }
     }
 
-    /** Whether or not the release starts, the resource can be corrected and deleted. */
+    /** The release runs, or leaves the storage version alone. In both cases the resource can be corrected and deleted. */
     private void startBesideUndecodable(Release release, Version stored) throws InterruptedException {
         undecodable = false;
         String path = cluster.resources(stored) + "/typo";
@@ -229,6 +229,14 @@ final class Trial {
                         .toString()));
         startWithCrd(release);
         site.pass(EXPOSURE);
+        await(() -> {
+            if (!Cluster.text(cluster.get(cluster.crd()), "status", "storedVersions")
+                    .equals(stored.name())) {
+                site.findProblem().ifPresent(problem -> {
+                    throw new Violation("one resource stops a promoted release", problem);
+                });
+            }
+        });
         await(() -> cluster.write(Method.PATCH, path, Cluster.parse("{spec: {title: value}}")));
         await(() -> cluster.write(Method.DELETE, path, new JsonObject()));
     }

@@ -5,9 +5,10 @@
  * <p>The loop is in this package. Its parts are in packages of their own, none of which knows the loop:
  *
  * <ul>
- *   <li>{@code observe}: what the caches show of a resource
+ *   <li>{@code caches} and {@code observe}: what the caches show of a resource
+ *   <li>{@code crds}: the installed CRDs, and the resources that are held back because of them
  *   <li>{@code attempt}: one reconcile attempt, with its deadline and its result
- *   <li>{@code write}: carrying out a plan, and writing the status and Events
+ *   <li>{@code plan}: carrying out a plan; the manual's page on the architecture lists the packages that it uses
  *   <li>{@code external}: polling the state of external systems
  *   <li>{@code monitor}: metrics, log, explanations, and the search for lost resources
  * </ul>

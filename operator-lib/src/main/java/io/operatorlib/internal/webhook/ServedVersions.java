@@ -69,10 +69,11 @@ final class ServedVersions {
                 .map(CrdManifest::new)
                 .map(live -> live.versions().contains(spoke.version())
                         ? !live.serves(spoke.version())
-                        // a later release may have removed the version
+                        // this release may add the version unserved, or a later one may have removed it
                         : crds.stream()
                                 .anyMatch(crd -> crd.name().equals(name)
-                                        && live.revision() > SchemaRevision.of(Json.parse(crd.json()))))
+                                        && (!crd.serves(spoke.version())
+                                                || live.revision() > SchemaRevision.of(Json.parse(crd.json())))))
                 .orElse(false);
     }
 

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -23,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p><b>Flow.</b> The registration gives the first manifest, and {@link CrdFollowers} each later one. The event of a resource can
  * overtake that of its CRD, so a decision that needs the latest manifest calls {@link #reread}.
  *
- * <p><b>Guarantees.</b> A slow {@code reread} does not replace a manifest that has arrived meanwhile. If the operator loses the permission
+ * <p><b>Guarantees.</b> A slow {@code reread} does not replace a newer manifest that has arrived meanwhile. If the operator loses the permission
  * to read a CRD, the last manifest stays.
  */
 public final class InstalledCrds {
@@ -71,7 +70,9 @@ public final class InstalledCrds {
         Entry entry = entries.get(kind);
         if (entry != null
                 && (now != InstalledCrd.Unknown.FORBIDDEN || before.find().isEmpty())) {
-            entry.current().compareAndSet(before, now);
+            if (!entry.current().compareAndSet(before, now)) {
+                entry.current().updateAndGet(other -> generationOf(now) > generationOf(other) ? now : other);
+            }
             announce(entry, before, now);
         }
         return now;
@@ -99,10 +100,14 @@ public final class InstalledCrds {
     private void announce(Entry entry, InstalledCrd before, InstalledCrd now) {
         now.find().ifPresent(manifest -> {
             entry.histories().values().forEach(history -> history.add(manifest.json()));
-            if (!before.find().map(CrdManifest::generation).equals(Optional.of(manifest.generation()))) {
+            if (generationOf(before) != manifest.generation()) {
                 changes.open();
             }
         });
+    }
+
+    private static long generationOf(InstalledCrd crd) {
+        return crd.find().map(CrdManifest::generation).orElse(0L);
     }
 
     private Entry own(KindRef kind) {

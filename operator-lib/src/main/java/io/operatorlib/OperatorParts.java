@@ -68,7 +68,9 @@ abstract class OperatorParts {
                 .map(crd -> crd.versions().size() == 1
                         ? crd
                         : new CrdInternals(crd)
-                                .withUse(computesStatus(KindRef.of(crd.kind())), findConversionTo(crd.kind())))
+                                .withUse(
+                                        computesStatus(KindRef.of(crd.kind())),
+                                        findConversionTo(crd.kind()).filter(any -> policy() == CrdPolicy.APPLY)))
                 .toList();
     }
 

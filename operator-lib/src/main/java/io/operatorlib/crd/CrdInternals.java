@@ -40,4 +40,9 @@ public record CrdInternals(Crd crd) {
     public long acceptedNarrowing() {
         return AcceptedNarrowing.in(crd.manifest());
     }
+
+    /** Tells whether the operator converts each resource before it changes the storage version. */
+    public boolean checksPromotion() {
+        return crd.settings().toHub().isPresent();
+    }
 }

@@ -24,7 +24,7 @@ abstract class CrdSettings {
 
     abstract Optional<Release> release();
 
-    /** The operator's own conversion of an object in JSON to the hub. */
+    /** The operator's own conversion of an object in JSON to the hub; empty unless the operator applies the CRD. */
     abstract Optional<UnaryOperator<String>> toHub();
 
     /** Whether a controller of the operator computes the whole status anew. */

@@ -91,16 +91,25 @@ record LiveCrd(JsonObject json) {
 
     /** The changes by which a CRD would replace this one. */
     List<SchemaChange> findChangesTo(Crd crd) {
-        // a tool that applies an older CRD without annotations leaves the newer revision in place
-        boolean restores = crd.schemaRevision() != SchemaRevision.NONE
+        long accepted = AcceptedNarrowing.in(crd.manifest());
+        boolean restores = accepted > 0
+                && crd.schemaRevision() != SchemaRevision.NONE
                 && manifest().revision() == crd.schemaRevision()
-                && AcceptedNarrowing.in(crd.manifest()) > 0;
+                && (accepted == crd.schemaRevision() || !hasSchemasOfItsRevision());
         return CrdCompatibility.findChanges(json, crd.withNamesOf(this).withConditionsOf(this)).stream()
                 .map(change -> change.excuseIf(restores && change.isNarrowing()))
                 .map(change -> change.excuseIf(crd.settings().computedStatus()
                         && change.category() == SchemaChange.Category.LOST_IN_HUB
                         && DroppedFields.STATUS.covers(change.path())))
                 .toList();
+    }
+
+    /** False after a tool has applied a CRD without annotations, which leaves the former revision in place. */
+    private boolean hasSchemasOfItsRevision() {
+        return Json.objects(json, "metadata", "managedFields").stream()
+                .map(entry -> Json.object(entry, "fieldsV1"))
+                .anyMatch(fields -> Json.at(fields, "f:spec", "f:versions") != null
+                        && Json.at(fields, "f:metadata", "f:annotations", "f:" + SchemaRevision.ANNOTATION) != null);
     }
 
     CrdManifest manifest() {

@@ -1,15 +1,15 @@
 package io.operatorlib.crd;
 
-import io.operatorlib.Kind;
+import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
-import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -27,6 +27,9 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
     /** Enough to see what they have in common. */
     private static final int MAX_NAMED = 10;
 
+    /** As in the storage migration: a webhook may get a whole page in one request. */
+    private static final int PAGE = 100;
+
     private static final Logger LOG = Loggers.get(PromotionCheck.class);
 
     /** @throws CrdException if a resource cannot be read in the new hub */
@@ -40,7 +43,7 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
             if (!failures.isEmpty()) {
                 throw new CrdException("the CRD " + crd.name() + " keeps its storage version " + live.storage()
                         + ", because these resources cannot be read in " + hub + ":\n  " + String.join("\n  ", failures)
-                        + "\nWhat to do: correct or delete them in " + live.storage()
+                        + "\nWhat to do: correct them in " + live.storage()
                         + ", or install a release that converts them");
             }
         } catch (ApiException e) {
@@ -57,7 +60,7 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
     private List<String> convertAll(UnaryOperator<String> toHub) {
         var failures = new ArrayList<String>();
         if (live.serves(live.storage())) {
-            client.list(queryIn(live.storage()), resource -> {
+            list(live.storage(), resource -> {
                 try {
                     var unused = toHub.apply(resource.toString());
                 } catch (RuntimeException | StackOverflowError | AssertionError e) {
@@ -80,7 +83,7 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
                                 Json.at(crd.manifest().conversion(), "webhook", "clientConfig", key)));
         try {
             if (sameWebhook && live.serves(crd.kind().version())) {
-                client.list(queryIn(crd.kind().version()), resource -> {});
+                list(crd.kind().version(), resource -> {});
             }
             return List.of();
         } catch (ApiException e) {
@@ -91,8 +94,17 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
         }
     }
 
-    private ListQuery queryIn(String version) {
-        Kind<?, ?> kind = crd.kind();
-        return ListQuery.all(new KindRef(kind.group(), version, kind.kind(), kind.plural(), kind.namespaced()));
+    private void list(String version, Consumer<JsonObject> each) {
+        var first = ApiRequest.of(
+                        ApiRequest.Method.GET,
+                        "/apis/" + crd.kind().group() + "/" + version + "/"
+                                + crd.kind().plural())
+                .with("limit", String.valueOf(PAGE));
+        String next = "";
+        do {
+            JsonObject page = client.send(next.isEmpty() ? first : first.with("continue", next));
+            Json.objects(page, "items").forEach(each);
+            next = Json.text(page, "metadata", "continue");
+        } while (!next.isEmpty());
     }
 }

@@ -49,12 +49,12 @@ public final class CrdRevisions {
 
     /**
      * Compares the CRDs of an operator with the {@linkplain #record recorded} revisions, and writes nothing. So a revision can
-     * change until it is released. A missing file means that nothing has been released.
+     * change until it is released. Without the file and its folder, nothing has been released.
      *
      * @throws AssertionError for the changes that {@link #verify} refuses
      */
     public static void check(Operator operator, Path file) {
-        compare(operator, file);
+        compare(operator, file).requireFile();
     }
 
     /**
@@ -63,7 +63,9 @@ public final class CrdRevisions {
      * @throws AssertionError if {@link #check} fails; nothing is recorded then
      */
     public static void record(Operator operator, Path file) {
-        write(operator, compare(operator, file));
+        RevisionFiles files = compare(operator, file);
+        files.requireFile();
+        write(operator, files);
     }
 
     private static RevisionFiles compare(Operator operator, Path file) {

@@ -143,7 +143,9 @@ class CrdCheckTest {
         save("crd/bases/shops.yaml", SHOPS);
         save("crd/kustomizeconfig.yaml", "namespace:\n- kind: CustomResourceDefinition");
         save("crd/annotate.yaml", HEAD.replace("}", ", annotations: {cert-manager.io/inject-ca-from: a/b}}"));
-        save("crd/patches/webhook_in_shops.yaml", HEAD + "spec: {conversion: {strategy: Webhook}}");
+        save(
+                "crd/patches/webhook_in_shops.yaml",
+                HEAD + "spec: {preserveUnknownFields: false, conversion: {strategy: Webhook}}");
 
         assertThat(run(released, folder.resolve("crd"))).isZero();
         assertThat(String.join("\n", output())).contains("annotate.yaml", "webhook_in_shops.yaml", "0 breaking");

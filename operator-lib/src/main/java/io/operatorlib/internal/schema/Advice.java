@@ -35,6 +35,12 @@ public record Advice(CrdManifest before, CrdManifest after, List<SchemaChange> b
                     + (needsRevision(number) ? ".revision(" + number + ")" : "") + ".acceptNarrowing(" + number + ")"
                     + warnOfRootRule());
         }
+        if (breaking.stream()
+                .anyMatch(change -> change.category() == SchemaChange.Category.REQUIRED
+                        && change.path().startsWith(".spec."))) {
+            text.append(
+                    ".\nA stored resource that lacks a field which your type requires is not reconciled: prefer @Nullable or @Default");
+        }
         if (!listDroppable().isEmpty()) {
             text.append(".\nTo give up the values of the removed fields, add .dropping(\""
                     + String.join("\", \"", listDroppable()) + "\")");

@@ -179,7 +179,9 @@ public final class DefinitionDiff {
         boolean otherRole = former.storage().equals(name) != hub
                 && KindSchema.isOwnGeneration(
                         Json.object(hub ? has : had, "properties", "status", "properties", "observedGeneration"));
-        boolean mayNarrow = AcceptedNarrowing.covers(former, desired) || former.isUnpublished(name);
+        boolean mayNarrow = AcceptedNarrowing.covers(former, desired)
+                || (former.isUnpublished(name)
+                        && countRules(has) <= Math.max(countRules(had), countRules(former.schema(former.storage()))));
         var found = new ArrayList<SchemaChange>();
         new SchemaDiff(name, found).compare(had, has, "");
         for (SchemaChange change : found) {
@@ -189,6 +191,11 @@ public final class DefinitionDiff {
                             : change.excuseIf((otherRole && KindSchema.followsFromRole(change))
                                     || (mayNarrow && change.isNarrowing())));
         }
+    }
+
+    /** The rules on the whole object move from hub to hub. A further one could stop each write of a stored object. */
+    private static int countRules(JsonObject schema) {
+        return Json.list(schema, RuleDiff.KEYWORD).size();
     }
 
     private void subresources(String name, JsonObject old, JsonObject now) {

@@ -278,7 +278,9 @@ public final class ConversionWebhookManager implements RunningWebhook {
             shown = serve(material);
         }
         WebhookCertificates before = known;
-        boolean admissionTrusts = admission.ensure(material.bundle());
+        // a webhook for the new hub would fail each write of a resource that does not convert, even its correction
+        boolean admissionTrusts =
+                (admission.registered() || !versions.hasPendingPromotion()) && admission.ensure(material.bundle());
         if (!admissionTrusts || before == null || !before.bundle().equals(material.bundle())) {
             trustedSince = null;
         }

@@ -7,6 +7,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -160,6 +161,17 @@ final class ServedVersions {
         }
         client.jsonPatch(CrdManifest.KIND, key(crd), "", operations, fieldManager);
         return true;
+    }
+
+    /** Tells whether this operator has yet to change the storage version of a CRD. */
+    boolean hasPendingPromotion() {
+        return crds.stream()
+                .filter(crd -> new CrdInternals(crd).checksPromotion())
+                .anyMatch(crd -> client.find(CrdManifest.KIND, key(crd))
+                        .map(CrdManifest::new)
+                        .filter(live -> !live.storage().equals(crd.kind().version())
+                                && awaitsPromotion(crd, live, crd.kind().version()))
+                        .isPresent());
     }
 
     /** A new hub gets its columns and its rules only with its own CRD, which the registration may still refuse. */

@@ -61,6 +61,14 @@ interface HoldCases {
     }
 
     @Test
+    default void aDryRunOfAPromotionSaysThatItsHubIsNotServed() throws InterruptedException {
+        site().register(site().notes.prepared());
+
+        assertThat(dryRun(site().notes.promoted(), site().notes.v2()))
+                .contains("HOLD every Note: the installed CRD does not serve v2");
+    }
+
+    @Test
     default void withoutItsCrdEveryUnknownFieldHoldsItsResource() throws InterruptedException {
         site().storeInV1();
 

@@ -108,6 +108,8 @@ interface NarrowingCases {
 
         site().register(revise(Bounded.class, 3).acceptNarrowing(2));
 
+        assertThatThrownBy(() -> site().register(revise(Patterned.class, 3).acceptNarrowing(2)))
+                .hasMessageContaining("add .revision(4).acceptNarrowing(4)");
         for (int accepted : List.of(2, 3, 5)) {
             assertThatThrownBy(() -> site().register(revise(Patterned.class, 4).acceptNarrowing(accepted)))
                     .hasMessageContaining("add .acceptNarrowing(4)");

@@ -7,8 +7,11 @@ import io.operatorlib.ControllerOptions;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.admission.Verdict;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
@@ -77,8 +80,11 @@ interface PromotionCases {
         storeUnconvertible();
         site().upgrade(site().converting(notes.prepared()));
 
-        RunningOperator promoted =
-                site().launch(site().converting(notes.promoted()).controller(Notes.controller(notes.v2())), api -> api);
+        RunningOperator promoted = site().launch(
+                        site().converting(notes.promoted())
+                                .admission(AdmissionWebhook.of(notes.v2()).validates(request -> Verdict.allow()))
+                                .controller(Notes.controller(notes.v2())),
+                        api -> api);
         site().await(() -> assertThat(promoted.problems().toString())
                 .contains("keeps its storage version v1", "default/typo: ", "is negative"));
         site().scheduler().sleep(Duration.ofSeconds(6)); // the webhook looks at the served versions meanwhile
@@ -87,6 +93,8 @@ interface PromotionCases {
 
         site().patch("typo", "{spec: {size: 1}}");
         site().awaitReconciledIn("v2", "typo");
+        site().await(() ->
+                assertThat(promoted.ready()).as("%s", promoted.problems()).isTrue());
     }
 
     @Test
@@ -111,6 +119,17 @@ interface PromotionCases {
                         HubChangeCases.forbid(path -> path.matches(".*/v./notes")));
 
         assertThat(site().installed().storage()).isEqualTo("v2");
+    }
+
+    @Test
+    default void aRuleOnTheWholeObjectThatTheFormerHubLackedMustBeAccepted() {
+        var webhook = ConversionWebhook.url("https://127.0.0.1:1");
+        String prepared = site().notes.prepared().convertedBy(webhook).json();
+        Crd next = site().notes.promoted().convertedBy(webhook).rule("has(self.spec.text)", "no text");
+
+        assertThat(CrdCompatibility.between(prepared, next).toString()).contains("breaking v2: rule added");
+        assertThat(CrdCompatibility.between(prepared, next.acceptNarrowing(3)).compatible())
+                .isTrue();
     }
 
     private void storeUnconvertible() throws InterruptedException {

@@ -125,7 +125,10 @@ class RecordedReleasesTest {
         release(converted(NOTES.added()));
         Crd next = Crd.hub(NOTES.kind("v2", Demanding.class)).spoke(CrdVersion.of(NOTES.v1()));
 
-        assertFails(converted(next.revision(3)), ":\n  v2 .spec.text: required now\nWhat to do");
+        assertFails(
+                converted(next.revision(3)),
+                ":\n  v2 .spec.text: required now\nWhat to do",
+                "prefer @Nullable or @Default");
     }
 
     @Test
@@ -206,5 +209,14 @@ class RecordedReleasesTest {
             CrdRevisions.verify(Operator.named("notes").crd(notes.prepared()), folder.resolve("other.txt"));
             assertThat(warnings.text()).contains("has no conversion", "[.spec.message]");
         }
+    }
+
+    @Test
+    void manifestsWithoutTheirFileFailTheCheck() throws IOException {
+        release(NOTES.first());
+        Files.delete(file());
+
+        assertThatThrownBy(() -> CrdRevisions.check(Operator.named("notes").crd(NOTES.removed()), file()))
+                .hasMessageContaining("is missing: restore it");
     }
 }

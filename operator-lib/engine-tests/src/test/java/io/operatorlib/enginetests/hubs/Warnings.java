@@ -17,7 +17,9 @@ final class Warnings extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     Warnings(String loggerName, String group) {
         this.group = group;
         logger = (Logger) LoggerFactory.getLogger(loggerName);
-        logger.setLevel(Level.WARN);
+        if (!logger.isWarnEnabled()) {
+            logger.setLevel(Level.WARN);
+        }
         start();
         logger.addAppender(this);
     }

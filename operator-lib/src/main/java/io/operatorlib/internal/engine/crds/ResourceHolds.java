@@ -162,10 +162,13 @@ public final class ResourceHolds {
     public List<String> readOnce() {
         var held = new ArrayList<String>();
         for (Crd crd : own.crds()) {
-            installed
-                    .reread(KindRef.of(crd.kind()))
-                    .find()
-                    .filter(live -> own.policy() != CrdPolicy.APPLY
+            Optional<CrdManifest> found =
+                    installed.reread(KindRef.of(crd.kind())).find();
+            if (found.filter(live -> !live.serves(crd.kind().version())).isPresent()) {
+                held.add("every " + crd.kind().kind() + ": the installed CRD does not serve "
+                        + crd.kind().version());
+            }
+            found.filter(live -> own.policy() != CrdPolicy.APPLY
                             || live.revision() > SchemaRevision.of(Json.parse(crd.json())))
                     .map(live -> new CrdInternals(crd)
                             .findSpecFieldsMissingIn(live.json().toString()))

@@ -83,7 +83,7 @@ public final class DryRun {
         synchronized (actions) {
             actions.forEach(action -> text.append("ACT ").append(action).append('\n'));
         }
-        if (!text.isEmpty() || rules.alwaysListsHolds()) {
+        if (!text.isEmpty() || !complete || rules.alwaysListsHolds()) {
             held.forEach(hold -> text.append("HOLD ").append(hold).append('\n'));
         }
         if (text.isEmpty() && complete) {

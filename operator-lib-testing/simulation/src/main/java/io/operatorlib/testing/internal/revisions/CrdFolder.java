@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Reads the CRDs in a file, or in the YAML and JSON files of a folder and its subfolders. */
 public final class CrdFolder {
     /** What Kubebuilder's patches set in the spec. A patch of anything else could hide a breaking change of a schema. */
-    private static final Set<String> PATCHED = Set.of("conversion");
+    private static final Set<String> PATCHED = Set.of("conversion", "preserveUnknownFields");
 
     private record Document(Path file, JsonObject json) {
         String name() {
@@ -33,7 +33,10 @@ public final class CrdFolder {
         boolean isKubebuilderPatch() {
             return Set.of("apiVersion", "kind", "metadata", "spec").containsAll(json.keySet())
                     && (!json.has("spec")
-                            || (json.get("spec") instanceof JsonObject spec && PATCHED.equals(spec.keySet())));
+                            || (json.get("spec") instanceof JsonObject spec
+                                    && spec.has("conversion")
+                                    && PATCHED.containsAll(spec.keySet())
+                                    && !Json.flag(spec, "preserveUnknownFields")));
         }
 
         CrdManifest normalize() {

@@ -46,6 +46,14 @@ public final class RevisionFiles {
         return file.resolveSibling(String.valueOf(file.getFileName()).replaceFirst("\\.txt$", "") + ".d");
     }
 
+    /** Fails if only the manifests were committed, because every change would pass. */
+    public void requireFile() {
+        if (!Files.exists(file) && Files.exists(folder())) {
+            throw new AssertionError(file + " is missing: restore it from version control, or delete " + folder()
+                    + " if nothing was released");
+        }
+    }
+
     /** The revisions of a CRD, the latest first. */
     List<Revision> revisionsOf(Crd crd) {
         return recorded.stream()

@@ -18,9 +18,12 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 
 /**
@@ -32,6 +35,13 @@ import org.slf4j.Logger;
  * with a refusal if the rule is on the whole object.
  */
 record InvalidResources(KubeApi api, Scheduler scheduler, MigrationScope scope, InstalledCrds installed) {
+    /** Only its form tells the warning of a broken rule from that of a deprecation or of an admission policy. */
+    private static final Pattern FIELD_ERROR =
+            Pattern.compile("299 - \"(\\S+: (?:Invalid value|Forbidden|Required value|Duplicate value).*)\"");
+
+    /** The time that several API servers may need until each validates by the rules of a changed CRD. */
+    private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(5);
+
     private static final Logger LOG = Loggers.get(InvalidResources.class);
 
     /** Returns false if the narrower CRD is not installed yet. */
@@ -46,6 +56,7 @@ record InvalidResources(KubeApi api, Scheduler scheduler, MigrationScope scope, 
         if (schema.isEmpty()) {
             return false;
         }
+        scheduler.sleep(PROPAGATION_DELAY);
         var client = new KubeClient(api);
         var requests = new PacedRequests(scheduler);
         boolean hasRules = schema.get().toString().contains("\"x-kubernetes-validations\"");
@@ -87,7 +98,9 @@ record InvalidResources(KubeApi api, Scheduler scheduler, MigrationScope scope, 
                 throw ApiException.of(request, response);
             }
             return Optional.ofNullable(response.headers().get("warning"))
-                    .map(header -> header.replaceFirst("^299 - \"(.*)\"$", "$1"));
+                    .map(FIELD_ERROR::matcher)
+                    .filter(Matcher::matches)
+                    .map(error -> error.group(1));
         }
     }
 

@@ -17,9 +17,7 @@ final class Warnings extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     Warnings(String loggerName, String group) {
         this.group = group;
         logger = (Logger) LoggerFactory.getLogger(loggerName);
-        if (!logger.isWarnEnabled()) {
-            logger.setLevel(Level.WARN);
-        }
+        logger.setLevel(Level.WARN); // it stays, because concurrent cases share the logger
         start();
         logger.addAppender(this);
     }

@@ -31,6 +31,7 @@ public final class TestReports {
             "(?m)^ *@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ChaosTest|ArchTest)\\b"
                     + "|^[a-z ]*class \\w+ extends \\w+Contract\\b");
 
+    private static final Pattern SUPERCLASS = Pattern.compile("(?m)^(?:\\w+ )*class \\w+ extends (\\w+)");
     private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?(abstract class|interface) ");
     private static final Pattern USES_SAMPLES =
             Pattern.compile("\\bSamples\\.(size|everyNth|LARGE)|\\bnew CrashSample\\(|(?m)^ *@Sampled$");
@@ -153,7 +154,7 @@ public final class TestReports {
         if (sampled && part != Part.VERIFY) {
             problems.add(name + " never gets its large samples: end its name with Test");
         } else if (level == Level.SLOW) {
-            if (sampled || SLOW.matcher(text).find()) {
+            if (sampled || SLOW.matcher(text).find() || inheritsSlowTests(module, name, text)) {
                 checkReport(module, name, part == Part.VERIFY ? Part.SIMULATIONS : part);
             }
         } else {
@@ -164,6 +165,16 @@ public final class TestReports {
                 checkReport(module, name, Part.SIMULATIONS);
             }
         }
+    }
+
+    /** Looks at the superclass, if that is in the same package. */
+    private static boolean inheritsSlowTests(Path module, String name, String text) {
+        Path source = module.resolve("src/test/java/" + name.replace('.', '/'));
+        return SUPERCLASS
+                .matcher(text)
+                .results()
+                .map(found -> source.resolveSibling(found.group(1) + ".java"))
+                .anyMatch(file -> Files.exists(file) && SLOW.matcher(read(file)).find());
     }
 
     private static boolean runs(Path file, String name) {

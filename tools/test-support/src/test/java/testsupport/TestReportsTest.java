@@ -126,6 +126,14 @@ class TestReportsTest {
     }
 
     @Test
+    void anInheritedSlowMethodMustRunToo() throws IOException {
+        source("Cases", "abstract class Cases {\n    @Slow\n");
+        source("OneIT", "class OneIT extends Cases {}");
+
+        assertThat(problems(Level.SLOW)).containsExactly("p.OneIT has not run");
+    }
+
+    @Test
     void aLargeOnlyClassWithAShortCaseMustRunInVerifyToo() throws IOException {
         source("OneTest", "@LargeOnly\nclass OneTest {\n    @ShortCase\n");
         report("surefire", "OneTest-simulations", PASSED);

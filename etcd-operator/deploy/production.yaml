@@ -20,6 +20,8 @@ spec:
   options:
     autoCompactionMode: periodic
     autoCompactionRetention: 1h
+    # applications that log in with a password keep working after a restore
+    signedTokens: true
   # applications find their certificate in the Secret db-client
   tls:
     clients: Required

@@ -4,7 +4,7 @@ metadata:
   name: etcdclusters.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.4.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "4"
+    operatorlib.io/schema-revision: "5"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -714,6 +714,9 @@ spec:
                     additionalProperties:
                       type: string
                     description: "Additional etcd flags, without the leading dashes, for example log-level: debug. The experimental- prefix is added where the version needs it. Unknown flags and those that the operator manages are rejected."
+                  signedTokens:
+                    type: boolean
+                    description: "Whether members sign their login tokens (JWT) with a key that the operator keeps. Clients with a password then keep working after a restore; otherwise they hang until they are restarted. Default: false."
                 x-kubernetes-validations:
                 - rule: "!has(self.electionTimeoutMillis) || self.electionTimeoutMillis >= 5 * (has(self.heartbeatIntervalMillis) ? self.heartbeatIntervalMillis : 100)"
                   message: "the election timeout must be at least five heartbeat intervals"

@@ -4,7 +4,7 @@ metadata:
   name: etcdrestores.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.4.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "4"
+    operatorlib.io/schema-revision: "5"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -294,6 +294,9 @@ spec:
                     format: int64
                     description: "The highest revision at which the data matched a hash from the running cluster. Absent if none was compared."
                 description: "The state that a restore with spec.to has reached."
+              clients:
+                type: string
+                description: "The clients that you must restart, because their tokens no longer work."
               conditions:
                 type: array
                 description: "The observed state of this resource, one condition of each type."

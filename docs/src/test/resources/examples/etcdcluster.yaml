@@ -54,6 +54,7 @@ spec:
     electionTimeoutMillis: 1000
     autoCompactionMode: periodic
     autoCompactionRetention: 1h
+    signedTokens: true
     flags: {log-level: warn, corrupt-check-time: 4h}
   tls:
     clients: Required
@@ -154,6 +155,7 @@ spec:
   restoreFrom:
     serviceAccountName: backups
     store: {type: GCS, path: backups/etcd, workloadIdentity: true, ca: {secret: company-ca}}
+    to: {latest: true}
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdCluster

@@ -55,6 +55,7 @@ spec:
   cluster: db
   clusterId: "8e9e05c52164694d"
   backup: nightly
+  to: {latest: true}
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdRestore

@@ -46,6 +46,11 @@ public final class Programs {
         return find("etcdctl", "etcdctl-program").get(0);
     }
 
+    /** A small application with etcd's Go client. */
+    public static Path goClient() {
+        return find("an application with etcd's Go client", "go-client-program").get(0);
+    }
+
     /** The folder with kube-apiserver, its etcd, kube-controller-manager and kubectl. */
     public static Path kubernetes() {
         return find("kube-apiserver", "kubernetes-binaries").get(0);

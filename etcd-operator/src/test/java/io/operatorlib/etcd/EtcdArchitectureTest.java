@@ -46,6 +46,7 @@ import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
 import io.operatorlib.etcd.internal.security.Users;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +79,7 @@ final class EtcdArchitectureTest {
         SECURITY("internal.security"),
         SNAPSHOT_PROGRAM("internal.snapshot"),
         CHANGE_LOG("internal.continuous.log"),
+        CHOICE("internal.continuous.choice"),
         CONTINUOUS_PROGRAM("internal.continuous.upload", "internal.continuous.replay"),
         PROGRAM_ENTRY("internal.program"),
         CONTINUOUS("internal.continuous"),
@@ -109,8 +111,9 @@ final class EtcdArchitectureTest {
             Map.entry(Part.CORE, Set.of()),
             Map.entry(Part.SECURITY, Set.of(Part.CORE)),
             Map.entry(Part.SNAPSHOT_PROGRAM, Set.of(Part.CORE)),
-            Map.entry(Part.BACKUP, Set.of(Part.CORE)),
-            Map.entry(Part.CONTINUOUS_PROGRAM, Set.of(Part.CORE, Part.CHANGE_LOG, Part.SNAPSHOT_PROGRAM)),
+            Map.entry(Part.CHOICE, Set.of(Part.CORE, Part.CHANGE_LOG, Part.SNAPSHOT_PROGRAM)),
+            Map.entry(Part.BACKUP, Set.of(Part.CORE, Part.CHOICE)),
+            Map.entry(Part.CONTINUOUS_PROGRAM, Set.of(Part.CORE, Part.CHOICE, Part.CHANGE_LOG, Part.SNAPSHOT_PROGRAM)),
             Map.entry(Part.PROGRAM_ENTRY, Set.of(Part.SNAPSHOT_PROGRAM, Part.CONTINUOUS_PROGRAM)),
             Map.entry(Part.CONTINUOUS, Set.of(Part.CORE, Part.BACKUP, Part.CHANGE_LOG)),
             Map.entry(Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_PROGRAM, Part.PROGRAM_ENTRY)),
@@ -179,6 +182,19 @@ final class EtcdArchitectureTest {
             });
         }
         assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void theChoiceOfARestoreOpensNoStoreAndReadsNoClock() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + ".internal.continuous.choice")
+                .should()
+                .dependOnClassesThat()
+                .areAssignableTo(SnapshotStore.class)
+                .orShould()
+                .callMethod(Instant.class, "now")
+                .check(CLASSES);
     }
 
     @Test

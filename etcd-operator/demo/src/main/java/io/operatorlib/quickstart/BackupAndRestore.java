@@ -89,7 +89,7 @@ public record BackupAndRestore(EtcdAdmin admin, String cluster, String version) 
     /** Creates the new cluster. */
     void restore(int size) {
         admin.apply(EtcdAdmin.cluster(RESTORED, size, version) + "  restoreFrom: {volume: {claimName: " + BACKUP
-                + "}, cluster: " + cluster + "}\n");
+                + "}, cluster: " + cluster + ", to: {latest: true}}\n");
     }
 
     /** What the new cluster waits for. */

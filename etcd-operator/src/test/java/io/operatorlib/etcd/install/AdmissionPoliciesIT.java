@@ -79,6 +79,7 @@ final class AdmissionPoliciesIT {
                         + " | keeps all history",
                 DURABLE + " | any client",
                 DURABLE + ", tls: {clients: Optional} | any client",
+                SAFE + ", restoreFrom: {volume: {claimName: backups}} | names no state",
                 SAFE + ", disruptionBudget: {enabled: false} | evict all members",
                 DURABLE + ", authentication: {enabled: true} | plain text",
                 DURABLE + ", userSecret: root, tls: {clients: Optional} | plain text",
@@ -196,5 +197,25 @@ final class AdmissionPoliciesIT {
             kubectl("delete namespace ended --timeout=3m").successful();
             kubectl("-ncollected wait secret/db-ca --for=delete --timeout=3m").successful();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "backup: b | true",
+                "backup: b, to: {latest: true} | false",
+                "backup: b, snapshot: a.db | false",
+                "undo: r | false",
+                "bestVolume: true | false"
+            })
+    void aRestoreIsWarnedOfIfItNamesNoState(String spec, boolean warned) throws Exception {
+        var file = Files.writeString(
+                folder.resolve("restore.yaml"),
+                "apiVersion: etcd.database.coreos.com/v1\nkind: EtcdRestore\nmetadata: {name: r}\nspec: {cluster: db, "
+                        + spec + "}");
+
+        assertThat(kubectl("apply --dry-run=server -f", file).successful().contains("names no state"))
+                .isEqualTo(warned);
     }
 }

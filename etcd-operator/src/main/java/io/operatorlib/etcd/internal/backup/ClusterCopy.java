@@ -13,6 +13,7 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.pods.InheritedSettings;
 import io.operatorlib.etcd.internal.cluster.pods.PlatformIds;
+import io.operatorlib.etcd.internal.cluster.spec.EmptyValues;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.Map;
@@ -78,7 +79,7 @@ record ClusterCopy(
             return Optional.empty();
         }
         source.remove("pod"); // a mistake in its free-form template must not stop a backup
-        return Optional.of(new Gson().fromJson(source, RestoreSource.class));
+        return Optional.ofNullable(EmptyValues.removed(new Gson().fromJson(source, RestoreSource.class)));
     }
 
     /** The Secret with the user with which the operator asks the cluster. */

@@ -6,14 +6,15 @@ import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
+import io.operatorlib.etcd.internal.continuous.choice.Rebuild;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of a scheduled backup that a rebuild of its cluster would not read, because {@code restoreFrom} names another location. The
- * rebuild itself cannot notice that: it finds old snapshots there, and starts from them.
+ * Warns of a scheduled backup that a rebuild of its cluster would not read, because {@code restoreFrom} names another location or
+ * another state. The rebuild itself cannot notice that: it finds old data, and starts from it.
  *
  * <p><b>Limits.</b> Endpoints are not compared, because two URLs can lead to one store.
  */
@@ -25,25 +26,40 @@ final class RebuildCheck {
 
     static Plan<BackupStatus> plan(Observed<BackupSpec, BackupStatus> seen, SnapshotSource source) {
         var plan = Plan.<BackupStatus>withoutStatus();
-        String written = describeLocation(seen.spec().store(), seen.spec().volume());
         return source.resource()
-                .flatMap(RebuildCheck::findRebuild)
-                .map(rebuild -> describeLocation(rebuild.store(), rebuild.volume()))
-                .filter(read -> !read.isEmpty() && !read.equals(written))
-                .map(read -> "this backup writes to " + written + ", but a rebuild of the cluster " + source.name()
-                        + " would read " + read + ". Unless another backup writes there, the rebuild gets old data or"
-                        + " none: correct spec.restoreFrom of the cluster, or this backup")
+                .flatMap(cluster -> cluster.restoreFrom().flatMap(from -> findDifference(seen.spec(), cluster, from)))
                 .map(message -> plan.condition(Condition.of(CONDITION, false, DIFFERS, message))
                         .warningEvent(DIFFERS, message))
                 .orElse(plan);
     }
 
-    /** Empty for a restore that was meant for one time, and for a clone of another cluster. */
-    private static Optional<RestoreSource> findRebuild(ClusterCopy cluster) {
-        var ownNames = List.of("", cluster.name(), cluster.namespace() + "/" + cluster.name());
-        return cluster.restoreFrom()
-                .filter(from -> Boolean.TRUE.equals(from.optional()))
-                .filter(from -> ownNames.contains(Objects.toString(from.cluster(), "")));
+    private static Optional<String> findDifference(BackupSpec backup, ClusterCopy cluster, RestoreSource from) {
+        String written = describeLocation(backup.store(), backup.volume());
+        String read = describeLocation(from.store(), from.volume());
+        String rebuild = "a rebuild of the cluster " + cluster.name();
+        if (read.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!read.equals(written)) {
+            return Optional.of(
+                    "this backup writes to " + written + ", but " + rebuild + " would read " + read
+                            + ". Unless another backup writes there, the rebuild gets old data or none: correct spec.restoreFrom of the cluster, or this backup");
+        }
+        if (from.cluster() != null
+                && !List.of(cluster.name(), cluster.namespace() + "/" + cluster.name())
+                        .contains(from.cluster())) {
+            return Optional.of(rebuild + " would get the data of " + from.cluster()
+                    + ", and not that of this backup: remove spec.restoreFrom.cluster");
+        }
+        if (!Rebuild.getsLatestState(from, backup.isContinuous())) {
+            return Optional.of(
+                    rebuild
+                            + " would not get the latest state of this backup: in spec.restoreFrom, remove snapshot and file, and set to: {latest: true}");
+        }
+        return backup.encryption() != null && from.encryption() == null
+                ? Optional.of(rebuild
+                        + " could not decrypt this backup: copy its spec.encryption to spec.restoreFrom.encryption")
+                : Optional.empty();
     }
 
     /** Empty if the spec names none. */

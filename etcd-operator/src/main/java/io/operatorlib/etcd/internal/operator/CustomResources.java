@@ -29,7 +29,7 @@ public final class CustomResources {
 
     /** The CRD of clusters with the stored version only. */
     public static final Crd CLUSTERS_TODAY = Crd.hub(ClusterSpec.KIND)
-            .revision(4)
+            .revision(5)
             .description("A cluster of etcd.")
             .shortNames("etcd")
             .printerColumn("Size", ".spec.size", "integer")
@@ -49,7 +49,7 @@ public final class CustomResources {
                     .rule(NAME_RULE, NAME_ADVICE));
 
     public static final Crd BACKUPS = old(Backups.CRD.revision(3), CrdVersion.of(BackupConversion.BACKUP_V1BETA2));
-    public static final Crd RESTORES = old(Restores.CRD.revision(4), CrdVersion.of(BackupConversion.RESTORE_V1BETA2));
+    public static final Crd RESTORES = old(Restores.CRD.revision(5), CrdVersion.of(BackupConversion.RESTORE_V1BETA2));
 
     public static final List<Crd> ALL = List.of(CLUSTERS, BACKUPS, RESTORES);
 

@@ -1,16 +1,11 @@
 package io.operatorlib.etcd.internal.program;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.operatorlib.etcd.internal.continuous.replay.LaterChanges;
+import io.operatorlib.etcd.internal.continuous.replay.ListCommand;
 import io.operatorlib.etcd.internal.continuous.replay.ReplayCommand;
-import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
 import io.operatorlib.etcd.internal.continuous.upload.FollowCommand;
 import io.operatorlib.etcd.internal.continuous.upload.Retention;
 import io.operatorlib.etcd.internal.snapshot.Arguments;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
-import io.operatorlib.etcd.internal.snapshot.FetchCommand;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.Progress;
 import io.operatorlib.etcd.internal.snapshot.SaveCommand;
@@ -151,29 +146,13 @@ public final class SnapshotCommand {
         progress.limit(arguments.timeout());
         return switch (arguments.command()) {
             case "save" -> SaveCommand.run(arguments, progress, Retention::deleteAbandoned);
-            case "fetch" -> FetchCommand.run(arguments, progress, new LaterChanges(arguments, progress));
+            case "fetch" -> ReplayCommand.fetch(arguments, progress);
             case "inspect" -> StoppedMember.inspect(Path.of(arguments.get("--from")));
             case "follow" -> FollowCommand.run(arguments, progress);
             case "replay" -> ReplayCommand.run(arguments, progress);
-            case "list" -> list(arguments, progress);
+            case "list" -> ListCommand.run(arguments, progress);
             default -> throw Arguments.usage("no such command: snapshot " + arguments.command());
         };
-    }
-
-    private static JsonObject list(Arguments arguments, Progress progress) {
-        try (var store = arguments.target("--target").open(arguments.store(progress))) {
-            var snapshots = new JsonArray();
-            var listing = new Catalog(store, arguments.cluster()).list();
-            listing.snapshots()
-                    .forEach(snapshot -> snapshots.add(snapshot.manifest().result(store, snapshot.key())));
-            var result = new JsonObject();
-            result.add("snapshots", snapshots);
-            var stored = StoredChanges.list(store, arguments.cluster(), listing);
-            result.add("periods", new Gson().toJsonTree(stored.periods()));
-            result.addProperty("laterChanges", LaterChanges.exist(stored, listing));
-            listing.passedOver().ifPresent(text -> result.addProperty("warning", text));
-            return result;
-        }
     }
 
     private static void report(String line, PrintStream out, Path terminationLog) {

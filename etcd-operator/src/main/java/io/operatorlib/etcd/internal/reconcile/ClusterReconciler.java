@@ -19,6 +19,7 @@ import io.operatorlib.etcd.internal.maintenance.MaintenanceSteps;
 import io.operatorlib.etcd.internal.restore.seed.SnapshotData;
 import io.operatorlib.etcd.internal.security.CertificateIssuer;
 import io.operatorlib.etcd.internal.security.ClientAdmission;
+import io.operatorlib.etcd.internal.security.TokenKeySteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,8 @@ public final class ClusterReconciler {
         }
         var view = view(seen, operatorImage, nodes);
         var state = Lifecycle.of(view, operatorImage);
-        var certificates = state.issuesCertificates() ? CertificateIssuer.of(view) : Contribution.NONE;
+        var certificates =
+                state.issuesCertificates() ? CertificateIssuer.of(view).and(TokenKeySteps.of(view)) : Contribution.NONE;
         var contributions = new ArrayList<>(state.ask(view));
         contributions.add(certificates);
         var arbiter = new Arbiter(contributions, view.now());

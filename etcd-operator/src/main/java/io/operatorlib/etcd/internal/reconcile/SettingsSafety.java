@@ -102,11 +102,6 @@ final class SettingsSafety {
                 .findFirst();
     }
 
-    private boolean hasUsers() {
-        var users = view.spec().authentication();
-        return users == null ? view.spec().userSecret() != null : users.enabled();
-    }
-
     private boolean allowsPlainText() {
         var tls = view.spec().tls();
         return tls == null || !tls.isRequired();
@@ -114,7 +109,7 @@ final class SettingsSafety {
 
     private Optional<Condition> checkAccess() {
         var tls = view.spec().tls();
-        if (hasUsers() && allowsPlainText()) {
+        if (view.spec().requiresUsers() && allowsPlainText()) {
             return Optional.of(Condition.of(
                     TYPE,
                     false,
@@ -123,7 +118,7 @@ final class SettingsSafety {
                             + (tls == null ? ", and any client can bypass its permissions on the peer port" : "")
                             + ": set spec.tls.clients to Required"));
         }
-        return !hasUsers() && tls != null && !tls.asksForCertificates()
+        return !view.spec().requiresUsers() && tls != null && !tls.asksForCertificates()
                 ? Optional.of(
                         Condition.of(
                                 TYPE,
@@ -167,7 +162,7 @@ final class SettingsSafety {
         if (templates.stream().anyMatch(template -> template.persistent() == null)) {
             notes.add("the members have no volumes, so the data is lost with their pods: set spec.storage.persistent");
         }
-        if (!hasUsers() && allowsPlainText()) {
+        if (!view.spec().requiresUsers() && allowsPlainText()) {
             notes.add("any client that reaches the cluster can read and write: set spec.tls.clients to Required");
         }
         var options = view.spec().options();

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param undo the way back; null until the members are replaced, and if there is none
  * @param origin the source that the operator has chosen for an undo or a recovery, for people; null for other restores
  * @param reached null until the members are replaced, and without {@code spec.to}
+ * @param clients those that must be restarted; null until the members are replaced, and if there are none
  */
 public record Restoration(
         String request,
@@ -56,7 +57,8 @@ public record Restoration(
         @Nullable String decision,
         @Nullable Undo undo,
         @Nullable String origin,
-        RestoreStatus.@Nullable Reached reached) {
+        RestoreStatus.@Nullable Reached reached,
+        @Nullable String clients) {
     public static final String ANNOTATION = ExcludedMembers.ANNOTATION;
 
     /** UIDs and decisions of EtcdRestores that have been carried out, separated by spaces; the newest is the last. */
@@ -129,7 +131,7 @@ public record Restoration(
      * @param pod that of the new member
      * @param old the names of the old members' pods and volume claims
      */
-    public Map<String, ?> replace(Observed<?, ?> seen, PodView pod, List<String> old, @Nullable Undo back) {
+    public Map<String, ?> replace(Observed<ClusterSpec, ?> seen, PodView pod, List<String> old, @Nullable Undo back) {
         String what = describeSource(pod);
         var data =
                 new TreeMap<>(Objects.requireNonNull(next(seen).configMap(seen).getData()));
@@ -148,7 +150,9 @@ public record Restoration(
                 decision,
                 back,
                 origin,
-                findReached(pod).orElse(null));
+                findReached(pod).orElse(null),
+                RestoreWarnings.describeClients(seen.spec(), MemberTemplate.parse(template))
+                        .orElse(null));
         var annotations = new LinkedHashMap<String, Object>();
         annotations.put(ANNOTATION, GSON.toJson(after));
         annotations.put(BootstrapRecord.RESTORED_DATA, GSON.toJson(data));

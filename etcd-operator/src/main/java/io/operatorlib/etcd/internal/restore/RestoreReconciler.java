@@ -86,6 +86,9 @@ final class RestoreReconciler {
             var plan = reportPending(obstacle.or(() -> RefusedObject.ready(seen, "EtcdRestore")), "the restore begins")
                     .create(RestoreRequest.configMap(seen, clusterUid, created));
 
+            if (seen.spec().readsStore()) {
+                plan = RestoreWarnings.addUnnamedState(plan, seen.spec().source(), "spec.");
+            }
             return seen.spec().clusterId() != null
                     ? plan
                     : plan.warningEvent(
@@ -264,36 +267,49 @@ final class RestoreReconciler {
                     "the member " + restoration.seed() + " has the data, and cannot replace the cluster: "
                             + cluster.failure().message());
         }
-        return reportWait(
+        var plan = reportWait(
                 "Restoring",
                 "the new member " + restoration.seed() + " restores the data; the cluster has not been changed");
+        return pod.map(seed -> RestoreWarnings.addOfFetch(plan, seed)).orElse(plan);
     }
 
     private Plan<RestoreStatus> reportSuccess(String source, Optional<String> undo) {
         return Plan.of(status(source, undo))
                 .condition(Condition.ready(
-                        true, "Restored", "the cluster " + seen.spec().cluster() + " has the data of " + source));
+                        true,
+                        "Restored",
+                        "the cluster " + seen.spec().cluster() + " has the data of " + source
+                                + findClients()
+                                        .map(clients -> ". Now " + clients)
+                                        .orElse("")));
     }
 
     private RestoreStatus status(String source, Optional<String> undo) {
         var reached = request.flatMap(RestoreRequest::reached)
                 .or(() -> findCurrent().map(Restoration::reached))
                 .or(() -> seen.status().map(RestoreStatus::restoredTo));
-        if (reached.isPresent()) {
-            return new RestoreStatus(
-                    source, "writes after revision " + reached.get().revision(), undo.orElse(null), reached.get());
-        }
-        if (seen.spec().undo() != null) {
-            return new RestoreStatus(
-                    source, "writes since the EtcdRestore " + seen.spec().undo(), undo.orElse(null), null);
-        }
         return new RestoreStatus(
                 source,
-                seen.spec().member() == null && !seen.spec().isFromBestVolume()
-                        ? "writes after the snapshot"
-                        : "writes that the member did not have, which may be the last ones before the quorum was lost",
+                reached.map(state -> "writes after revision " + state.revision())
+                        .orElseGet(this::describeMissing),
                 undo.orElse(null),
-                null);
+                reached.orElse(null),
+                findClients().orElse(null));
+    }
+
+    private String describeMissing() {
+        if (seen.spec().undo() != null) {
+            return "writes since the EtcdRestore " + seen.spec().undo();
+        }
+        return seen.spec().readsStore()
+                ? "writes after the snapshot"
+                : "writes that the member did not have, which may be the last ones before the quorum was lost";
+    }
+
+    private Optional<String> findClients() {
+        return request.flatMap(RestoreRequest::clients)
+                .or(() -> findCurrent().map(Restoration::clients))
+                .or(() -> seen.status().map(RestoreStatus::clients));
     }
 
     private static Plan<RestoreStatus> reportWait(String reason, String message) {

@@ -73,6 +73,9 @@ public record RestoreRequest(
     /** On a request with a target that has been carried out: the restored state, in JSON. */
     private static final String REACHED = EtcdCluster.GROUP + "/restored-to";
 
+    /** On a request that has been carried out: the clients that must be restarted. */
+    private static final String CLIENTS = EtcdCluster.GROUP + "/restart-clients";
+
     /** On a request that has ended without a change of the cluster: the reason and the message, in JSON. */
     private static final String REFUSAL = EtcdCluster.GROUP + "/refusal";
 
@@ -194,6 +197,10 @@ public record RestoreRequest(
         return Optional.ofNullable(annotations.get(OUTCOME));
     }
 
+    Optional<String> clients() {
+        return Optional.ofNullable(annotations.get(CLIENTS));
+    }
+
     Optional<String> undo() {
         return Optional.ofNullable(annotations.get(UNDO));
     }
@@ -270,6 +277,7 @@ public record RestoreRequest(
                 .map(Undo::snapshot)
                 .ifPresent(snapshot -> ended.put(UNDO_SNAPSHOT, GSON.toJson(snapshot)));
         Optional.ofNullable(restoration.reached()).ifPresent(reached -> ended.put(REACHED, GSON.toJson(reached)));
+        Optional.ofNullable(restoration.clients()).ifPresent(clients -> ended.put(CLIENTS, clients));
         Optional.ofNullable(successor).ifPresent(name -> ended.put(SUPERSEDED, name));
         return plan.patch(named(), Map.of("metadata", Map.of("annotations", ended)));
     }

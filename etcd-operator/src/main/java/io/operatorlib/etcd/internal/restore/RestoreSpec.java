@@ -151,6 +151,11 @@ public record RestoreSpec(
         return clusterId == null || clusterId.matches("0*" + Long.toHexString(id));
     }
 
+    /** Tells whether it restores a backup, and is neither an undo nor a recovery. */
+    boolean readsStore() {
+        return undo == null && member == null && !isFromBestVolume();
+    }
+
     boolean isFromBestVolume() {
         return Boolean.TRUE.equals(bestVolume);
     }

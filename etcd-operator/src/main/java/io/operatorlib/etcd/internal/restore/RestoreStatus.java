@@ -16,8 +16,11 @@ public record RestoreStatus(
         String undo,
 
         @Description("The state that a restore with spec.to has reached.") @Nullable
-        Reached restoredTo) {
-    public static final RestoreStatus NONE = new RestoreStatus(null, null, null, null);
+        Reached restoredTo,
+
+        @Description("The clients that you must restart, because their tokens no longer work.") @Nullable
+        String clients) {
+    public static final RestoreStatus NONE = new RestoreStatus(null, null, null, null, null);
 
     /** The end of a replay. It is also stored in the records of a restore. */
     public record Reached(

@@ -93,13 +93,31 @@ public final class RestoreSteps {
                     .map(Contribution::of)
                     .orElse(Contribution.NONE);
         }
-        return restore.source().startsEmptyUnconfirmed()
-                ? Contribution.of(Plan.<ClusterStatus>withoutStatus()
-                        .warningEvent(
-                                "EmptyStartUnconfirmed",
-                                "with spec.restoreFrom.optional, a mistyped path starts an empty cluster:"
-                                        + " set spec.restoreFrom.requireMarker to true"))
-                : Contribution.NONE;
+        var plan = Plan.<ClusterStatus>withoutStatus();
+        if (restore.source().startsEmptyUnconfirmed()) {
+            plan = plan.warningEvent(
+                    "EmptyStartUnconfirmed",
+                    "with spec.restoreFrom.optional, a mistyped path starts an empty cluster:"
+                            + " set spec.restoreFrom.requireMarker to true");
+        }
+        for (var pod : target.inventory().pods().values()) {
+            plan = RestoreWarnings.addOfFetch(plan, pod);
+        }
+        var clients = RestoreWarnings.describeClients(
+                        view.spec(), target.record().template())
+                .filter(any -> hasFetchedData());
+        if (clients.isPresent()) {
+            plan = plan.warningEvent(
+                    RestoreWarnings.RESTART_CLIENTS, "if they have used the former cluster, " + clients.get());
+        }
+        return Contribution.of(RestoreWarnings.addUnnamedState(plan, restore.source(), "spec.restoreFrom."));
+    }
+
+    /** An empty start reports no revision. */
+    private boolean hasFetchedData() {
+        return target.inventory().pods().values().stream()
+                .flatMap(pod -> new RestoreAttempt(pod).findFetched().stream())
+                .anyMatch(fetched -> fetched.revision() != null);
     }
 
     /** The only seed member of a new cluster restores the snapshot of {@code spec.restoreFrom}. */
@@ -204,7 +222,8 @@ public final class RestoreSteps {
                                         : null,
                                 null,
                                 request.undoKeys(),
-                                request.scheduled() ? true : null)
+                                request.scheduled() ? true : null,
+                                target.record().formed().stream().anyMatch(view::hasData) ? true : null)
                         .json(),
                 Boolean.TRUE.equals(request.spec().keepVolumes()),
                 List.of(),
@@ -212,6 +231,7 @@ public final class RestoreSteps {
                 request.decision(),
                 null,
                 origin,
+                null,
                 null);
     }
 

@@ -200,7 +200,7 @@ final class SeedSteps {
 
     /** The restored data is served: one write replaces the members of the cluster. */
     private Contribution replace(RestoreRequest request, PodView pod) {
-        var checked = request.release().run(check(pod));
+        var checked = RestoreWarnings.addOfFetch(request.release(), pod).run(check(pod));
         long now = view.now().getEpochSecond();
         String passed = pod.annotations().getOrDefault(CHECKED, "");
         if (!passed.matches("[0-9]{1,18}") || Math.abs(now - Long.parseLong(passed)) > CHECK_COUNTS.toSeconds()) {

@@ -34,6 +34,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--or-empty",
             "--require-marker",
             "--scheduled",
+            "--no-fallback",
             "--accept-unproven");
 
     private static final Set<String> STORE = Set.of(
@@ -79,9 +80,19 @@ public record Arguments(String command, Map<String, String> options, Map<String,
                                     "--require-marker",
                                     "--scheduled",
                                     "--endpoints")),
-            "replay", Sets.union(READ, Set.of("--to")),
+            "replay", Sets.union(READ, Set.of("--to", "--no-fallback")),
             "inspect", Set.of("--from"),
-            "list", Set.of("--target", "--cluster", "--keys"));
+            "list",
+                    Set.of(
+                            "--target",
+                            "--cluster",
+                            "--keys",
+                            "--to",
+                            "--snapshot",
+                            "--owner",
+                            "--own",
+                            "--max-version",
+                            "--no-fallback"));
 
     private static final Pattern CLUSTER = Pattern.compile("[a-z0-9][a-z0-9.-]*/[a-z0-9][a-z0-9.-]*");
 

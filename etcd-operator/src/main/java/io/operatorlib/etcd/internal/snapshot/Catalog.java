@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,6 +68,11 @@ public final class Catalog {
      * @param withoutManifest the keys of files that are being written, or whose manifest was lost
      */
     public record Listing(List<Snapshot> snapshots, List<Unreadable> unreadable, List<String> withoutManifest) {
+        /** The same listing with fewer snapshots. */
+        public Listing filter(Predicate<Snapshot> kept) {
+            return new Listing(snapshots.stream().filter(kept).toList(), unreadable, withoutManifest);
+        }
+
         /** Names the unreadable snapshots; empty if there are none. */
         public Optional<String> passedOver() {
             return unreadable.stream()
@@ -89,9 +95,15 @@ public final class Catalog {
         return Encoding.stripSuffix(key.substring(key.lastIndexOf('/') + 1));
     }
 
+    /** The folder that has a subfolder for each continuous backup. */
+    public static String locateChanges(String cluster) {
+        return cluster + "/changes";
+    }
+
     /** The folder of one continuous backup's segments, for the cluster and the owner as they stand in a manifest. */
     public static String locateChanges(String cluster, String owner) {
-        return cluster + "/changes/" + owner.substring(owner.indexOf('/') + 1).replaceAll("^[.]|[^-.a-zA-Z0-9]", "_");
+        return locateChanges(cluster) + "/"
+                + owner.substring(owner.indexOf('/') + 1).replaceAll("^[.]|[^-.a-zA-Z0-9]", "_");
     }
 
     public Catalog(SnapshotStore store, String cluster) {

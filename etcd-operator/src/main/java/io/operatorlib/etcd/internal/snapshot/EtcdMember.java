@@ -13,12 +13,14 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.etcd.jetcd.api.WatchGrpc;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
+import io.operatorlib.etcd.internal.snapshot.content.ChangeDigest;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.net.URI;
@@ -99,6 +101,34 @@ public final class EtcdMember implements AutoCloseable {
             }
         } catch (StatusRuntimeException e) {
             progress.check();
+            throw explain(endpoint, e.getStatus(), e);
+        }
+    }
+
+    /** The revision that the member has now. */
+    long readRevision() {
+        try {
+            return MaintenanceGrpc.newBlockingStub(access.authenticate(channel, STATUS))
+                    .withDeadlineAfter(STATUS)
+                    .status(StatusRequest.getDefaultInstance())
+                    .getHeader()
+                    .getRevision();
+        } catch (StatusRuntimeException e) {
+            throw explain(endpoint, e.getStatus(), e);
+        }
+    }
+
+    /** Reads the changes after one revision, at least up to another. */
+    ChangeDigest readChanges(long after, long last) {
+        try {
+            return after >= last
+                    ? new ChangeDigest()
+                    : RecentChanges.read(
+                            WatchGrpc.newStub(access.authenticate(channel, STATUS))
+                                    .withDeadlineAfter(STATUS),
+                            after,
+                            last);
+        } catch (StatusRuntimeException e) {
             throw explain(endpoint, e.getStatus(), e);
         }
     }

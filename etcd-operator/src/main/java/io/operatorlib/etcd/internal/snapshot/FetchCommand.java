@@ -42,24 +42,20 @@ public final class FetchCommand {
     private final Progress progress;
     private final SnapshotStore store;
 
-    private FetchCommand(Arguments arguments, Progress progress, SnapshotStore store) {
+    public FetchCommand(Arguments arguments, Progress progress, SnapshotStore store) {
         this.arguments = arguments;
         this.progress = progress;
         this.store = store;
     }
 
-    /** Decides a restore that names neither a snapshot nor a target, if the store also has changes. */
+    /** Chooses and loads the state for a command that names a folder. */
     @FunctionalInterface
-    public interface ChangeRule {
-        /**
-         * Returns the result of a replay, or fails; empty if the newest candidate leaves out no change.
-         *
-         * @param candidates those of all snapshots that {@code --owner} leaves; at least one
-         */
-        Optional<JsonObject> apply(SnapshotStore store, Catalog.Listing all, Catalog.Listing candidates);
+    public interface Loader {
+        /** Empty if the folder has nothing to restore. */
+        Optional<JsonObject> load(SnapshotStore store, Catalog.Listing listing);
     }
 
-    public static JsonObject run(Arguments arguments, Progress progress, ChangeRule changes) {
+    public static JsonObject run(Arguments arguments, Progress progress, Loader loader) {
         var into = Path.of(arguments.get("--into")).toAbsolutePath();
         if (arguments.find("--endpoints").isPresent()) {
             return MemberFetch.run(arguments, progress, into);
@@ -86,7 +82,7 @@ public final class FetchCommand {
             }
         }
         try (var store = from.open(arguments.store(progress))) {
-            return new FetchCommand(arguments, progress, store).fetchNewest(from, into, changes);
+            return new FetchCommand(arguments, progress, store).fetchNewest(from, into, loader);
         }
     }
 
@@ -132,18 +128,10 @@ public final class FetchCommand {
         }
     }
 
-    private JsonObject fetchNewest(Target from, Path into, ChangeRule changes) {
+    private JsonObject fetchNewest(Target from, Path into, Loader loader) {
         String cluster = arguments.cluster();
         var listing = new Catalog(store, cluster).list();
-        var candidates = arguments
-                .find("--owner")
-                .map(owner -> SnapshotChoice.limitTo(owner, listing))
-                .orElse(listing);
-        var replayed = candidates.snapshots().isEmpty()
-                ? Optional.<JsonObject>empty()
-                : changes.apply(store, listing, candidates);
-        var fetched = replayed.or(
-                () -> SnapshotChoice.of(candidates, arguments.list("--own")).map(newest -> fetch(newest.key(), into)));
+        var fetched = loader.load(store, listing);
         if (fetched.isPresent()) {
             var result = fetched.get();
             listing.passedOver().ifPresent(text -> SaveCommand.warn(result, text));
@@ -202,7 +190,16 @@ public final class FetchCommand {
                         item.key().equals(cluster + MARKER) && item.modified().isAfter(oldest));
     }
 
-    private JsonObject fetch(String named, Path into) {
+    /** Fails if the manifest shows that {@link #fetch} would. */
+    public void requireUsable(Catalog.Snapshot snapshot) {
+        check(snapshot.key(), snapshot.manifest());
+        if (Encoding.isEncrypted(snapshot.key())) {
+            var unused = readKeys(store.url(snapshot.key()), snapshot.manifest().keys());
+        }
+    }
+
+    /** Downloads and checks one object. */
+    public JsonObject fetch(String named, Path into) {
         var manifest = manifest(named).orElse(null);
         // NAME.db names a snapshot however it is encoded
         String key = manifest != null && named.endsWith(Manifest.SNAPSHOT) && !arguments.has("--without-manifest")
@@ -215,7 +212,15 @@ public final class FetchCommand {
                 ? MemberDatabase.copy(store, key, into, progress)
                 : download(key, manifest, into);
         if (manifest != null) {
-            return manifest.result(store, key);
+            var result = manifest.result(store, key);
+            if (!manifest.verified()) {
+                SaveCommand.warn(
+                        result,
+                        manifest.isContradicted()
+                                ? "the snapshot has failed its verification, so it may be of a corrupt member"
+                                : "the snapshot is intact but unproven, because no majority of the members could be compared with it");
+            }
+            return result;
         }
         var result = new JsonObject();
         String url = store.url(key);

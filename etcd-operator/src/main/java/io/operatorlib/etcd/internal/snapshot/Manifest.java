@@ -63,6 +63,15 @@ public record Manifest(
 
     public static final String SNAPSHOT = ".db";
 
+    /** In {@link #verification}: a member has another hash. Stored manifests are recognised by it, so it must not change. */
+    static final String DIFFERS = "its keys are not those of ";
+
+    /** Likewise, it begins the cause if the pages of the file do not fit together. */
+    static final String MALFORMED = "the snapshot ";
+
+    /** Likewise, it precedes the cause. */
+    static final String UNVERIFIED = "read back from the store, but not verified against the cluster: ";
+
     private static final Gson GSON =
             new GsonBuilder().disableHtmlEscaping().setPrettyPrinting().create();
 
@@ -143,6 +152,13 @@ public record Manifest(
 
     String suffix() {
         return encoding == null ? "" : encoding.suffix();
+    }
+
+    /** Tells whether the verification has found a fault. A snapshot that could not be compared is merely unproven. */
+    public boolean isContradicted() {
+        return !verified
+                && verification != null
+                && (verification.contains(DIFFERS) || verification.startsWith(UNVERIFIED + MALFORMED));
     }
 
     public boolean isExtra() {

@@ -49,7 +49,7 @@ public final class Revisions {
     }
 
     /** When a cluster with this revision was restored at the latest; empty if the revision does not tell. */
-    static Optional<Instant> timeOf(long revision) {
+    public static Optional<Instant> timeOf(long revision) {
         if (isLong(revision)) {
             return Optional.of(Instant.EPOCH.plus(revision, ChronoUnit.MICROS));
         }

@@ -25,13 +25,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code snapshot save}.
  *
  * <p><b>Flow.</b> The snapshot streams from etcd through its encoding to the store. Then it is read back and compared, with its hash and with the
- * members; if a compaction or a corrupt member prevents that, it is taken again. Then its manifest is written, and only then are older snapshots deleted,
+ * {@link MemberHashes}; if a compaction or a corrupt member prevents that, it is taken again. Then its manifest is written, and only then are older snapshots deleted,
  * unless the store is full.
  *
  * <p><b>Guarantees.</b> If anything fails before the manifest is written, nothing of the snapshot stays in the store. If the
@@ -194,12 +195,13 @@ public final class SaveCommand {
         var takenAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         String key = Catalog.newKey(arguments.cluster(), takenAt) + encoding.suffix();
         var timeBefore = progress.remaining();
-        var sent = upload(member, key);
+        var hashes = new MemberHashes(etcd, member, progress, ForkJoinPool.commonPool());
+        var sent = upload(member, key, hashes);
         EtcdMember next;
         try {
             var keys = readTree(key, sent);
             var verification = new Verification(store, encoding, etcd, progress)
-                    .verify(key, sent.size(), sent.sha256(), keys, member);
+                    .verify(key, sent.size(), sent.sha256(), keys, member, hashes.collect(keys));
             next = verification.again();
             if (next == null || attempts == 1 || !hasTimeToRepeat(timeBefore, progress.remaining())) {
                 var manifest = new Manifest(
@@ -245,7 +247,7 @@ public final class SaveCommand {
 
     private record Sent(PageIndex index, Map<Long, byte[]> lastLeaves, long size, String sha256, long storedBytes) {}
 
-    private Sent upload(EtcdMember member, String key) {
+    private Sent upload(EtcdMember member, String key, MemberHashes hashes) {
         var digest = new SnapshotDigest();
         var lastLeaves = new LastLeaves(member.status().getHeader().getRevision());
         var index = isPlain() ? new PageIndex() : new PageIndex(lastLeaves);
@@ -253,6 +255,7 @@ public final class SaveCommand {
             var stored = new CountingOutputStream(upload.asStream());
             var out = encoding.encode(stored); // not closed after a failure, which would write to the failed upload
             member.snapshot(progress, piece -> {
+                hashes.snapshotHasBegun();
                 digest.update(piece, 0, piece.length);
                 index.update(piece, 0, piece.length);
                 try {

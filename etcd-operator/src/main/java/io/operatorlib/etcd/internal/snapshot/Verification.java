@@ -10,11 +10,7 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,74 +28,69 @@ record Verification(SnapshotStore store, Encoding encoding, EtcdSource etcd, Pro
     record Result(
             boolean verified, String explanation, @Nullable EtcdMember again) {}
 
-    /** A hash, which depends on the compaction. */
-    private record Hash(int value, long compactRevision) {}
-
     /** Reads a snapshot back. It throws if the stored file is not the one that was sent. */
-    Result verify(String key, long size, String sha256, KeyTree keys, EtcdMember source) {
-        var notes = new ArrayList<String>();
-        var answers = ask(keys, notes); // first, because the next compaction makes it impossible
-        var most = answers.entrySet().stream()
-                .max(Comparator.comparing(answer -> answer.getValue().size()))
-                .orElse(null);
-        List<EtcdMember> agreeing = most == null ? List.of() : most.getValue();
-        String counted = agreeing.size() + " of " + etcd.voters() + " members";
-        if (most == null || !etcd.isMajority(agreeing.size())) {
+    Result verify(String key, long size, String sha256, KeyTree keys, EtcdMember source, MemberHashes.Answers answers) {
+        var hash = answers.mostCommon().orElse(null);
+        if (hash == null) {
             readBack(key, size, sha256, null);
-            notes.add(
-                    0, "a hash of revision " + keys.revision() + " is shared by " + counted + ", which is no majority");
-            return unverified(
-                    String.join("; ", notes), etcd.isMajority(etcd.answering().size()) ? source : null);
+            return lacksMajority(keys, answers, source);
         }
-        var hash = most.getKey();
+        boolean majority = etcd.isMajority(answers.agreeing());
         try (var memory = new ScratchMemory()) {
-            var content = new KeyHash(keys, hash.compactRevision(), memory);
+            var content = new KeyHash(keys, hash.revision(), hash.compactRevision(), memory);
             String problem = readBack(key, size, sha256, content);
             if (!problem.isEmpty()) {
                 return unverified(problem, null);
             }
-            if (!content.matches(hash.value())) {
-                return unverified(
-                        "its keys are not those of " + counted + " at revision " + keys.revision(),
-                        agreeing.stream()
-                                .filter(member -> !member.isSame(source))
-                                .findFirst()
-                                .orElse(source));
+            if (!content.matches(hash.value())
+                    || !content.laterChanges().upTo(keys.revision()).equals(hash.laterChanges())) {
+                return differs(keys, answers.sharing(hash), source);
             }
         }
+        var others = answers.contradicting(hash);
+        if (!majority) {
+            return others.isEmpty() ? lacksMajority(keys, answers, source) : differs(keys, others, source);
+        }
+        var notes = new ArrayList<>(answers.problems());
         notes.add(
                 0,
                 "read back from the store; HashKV " + Integer.toUnsignedString(hash.value()) + " at revision "
-                        + keys.revision() + " is that of " + counted);
-        answers.forEach((other, members) -> {
-            if (other.compactRevision() == hash.compactRevision() && other.value() != hash.value()) {
-                members.forEach(member -> notes.add(member.endpoint() + " has other data: replace that member"));
-            }
-        });
+                        + hash.revision()
+                        + " is that of " + count(answers.agreeing())
+                        + (hash.revision() < keys.revision()
+                                ? ", and so are the changes up to revision " + keys.revision()
+                                : ""));
+        others.forEach(member -> notes.add(member.endpoint() + " has other data: replace that member"));
         return new Result(true, String.join("; ", notes), null);
     }
 
-    private static Result unverified(String why, @Nullable EtcdMember again) {
-        return new Result(false, "read back from the store, but not verified against the cluster: " + why, again);
+    private String count(int members) {
+        return members + " of " + etcd.voters() + " members";
     }
 
-    /** The voting members by their answers. */
-    private Map<Hash, List<EtcdMember>> ask(KeyTree keys, List<String> problems) {
-        var answers = new LinkedHashMap<Hash, List<EtcdMember>>();
-        var answered = new HashSet<Long>(); // behind a Service, a new connection may reach another member
-        for (EtcdMember member : etcd.answering()) {
-            try {
-                var answer = member.hash(keys.revision(), keys.compactRevision(), progress);
-                if (answered.add(answer.getHeader().getMemberId())) {
-                    answers.computeIfAbsent(
-                                    new Hash(answer.getHash(), answer.getCompactRevision()), any -> new ArrayList<>())
-                            .add(member);
-                }
-            } catch (SnapshotException e) {
-                problems.add(String.valueOf(e.getMessage()));
-            }
-        }
-        return answers;
+    private Result lacksMajority(KeyTree keys, MemberHashes.Answers answers, EtcdMember source) {
+        var notes = new ArrayList<>(answers.problems());
+        notes.add(
+                0,
+                "a hash of revision " + keys.revision() + " is shared by " + count(answers.agreeing())
+                        + ", which is no majority");
+        return unverified(String.join("; ", notes), source);
+    }
+
+    private Result differs(KeyTree keys, List<EtcdMember> members, EtcdMember source) {
+        return unverified(
+                Manifest.DIFFERS + count(members.size()) + " at revision " + keys.revision(),
+                members.stream()
+                        .filter(member -> !member.isSame(source))
+                        .findFirst()
+                        .orElse(source));
+    }
+
+    private Result unverified(String why, @Nullable EtcdMember again) {
+        return new Result(
+                false,
+                Manifest.UNVERIFIED + why,
+                etcd.isMajority(etcd.answering().size()) ? again : null);
     }
 
     /** Returns why the content could not be compared; empty if it could. */
@@ -116,7 +107,7 @@ record Verification(SnapshotStore store, Encoding encoding, EtcdSource etcd, Pro
                     try {
                         reading.update(buffer, 0, read);
                     } catch (ContentException e) {
-                        problem = "the snapshot " + e.getMessage();
+                        problem = Manifest.MALFORMED + e.getMessage();
                         reading = null;
                     } catch (UncheckedIOException e) {
                         problem = "the folder for temporary files needs 16 bytes for each key: " + e.getCause();

@@ -80,6 +80,9 @@ final class MissingObjects {
                 || seen.owned(PodView.class).stream().anyMatch(MissingObjects::needsCopies)) {
             names.add(SecretNames.copies(seen.meta().name()));
         }
+        if (seen.spec().signsTokens()) {
+            names.add(SecretNames.tokenKey(seen.meta()));
+        }
         if (seen.spec().authentication() != null) {
             names.add(SecretNames.operatorUser(seen.meta()));
         }

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RebuildCheckTest {
+    private static final String HERE = "store: {type: S3, path: 'backups/etcd'}";
     private static final String ELSEWHERE = "store: {type: S3, path: 'backups/old'}";
 
     private static BackupFixture scheduleBeside(String restoreFrom) {
@@ -35,12 +36,13 @@ final class RebuildCheckTest {
     @ValueSource(
             strings = {
                 "",
-                ELSEWHERE,
-                "optional: true, cluster: production, " + ELSEWHERE,
+                HERE,
+                HERE + ", to: {latest: true}, cluster: db",
+                HERE + ", optional: true, snapshot: '', cluster: ''",
                 "optional: true, store: {type: S3, path: 's3://backups/etcd/'}",
                 "optional: true, store: {type: OfALaterRelease, path: other}"
             })
-    void theSameLocationACloneAndASingleRestoreCauseNoWarning(String restoreFrom) {
+    void aSourceThatGivesTheLatestStateCausesNoWarning(String restoreFrom) {
         assertThat(scheduleBeside(restoreFrom).condition("UsedForRebuild")).isEqualTo("none");
     }
 
@@ -56,5 +58,33 @@ final class RebuildCheckTest {
         var backup = scheduleBeside("optional: true, " + ELSEWHERE).edited("{cluster: db, " + BackupFixture.S3 + "}");
 
         assertThat(backup.condition("UsedForRebuild")).isEqualTo("none");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ELSEWHERE,
+                HERE + ", optional: true, cluster: production",
+                HERE + ", snapshot: 'a.db'",
+                HERE + ", snapshot: 'a.db', to: {latest: true}",
+                HERE + ", file: old",
+                HERE + ", to: {revision: 7}",
+                HERE + ", to: {time: '2030-12-24T14:07:30Z'}",
+                HERE + ", to: {}"
+            })
+    void aSourceThatWasMeantForOneRestoreWarnsForAsLongAsItStays(String restoreFrom) {
+        assertThat(scheduleBeside(restoreFrom).condition("UsedForRebuild")).startsWith("False RestoreFromDiffers");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "schedule: {cron: '0 0 * * *', continuous: true}",
+                "schedule: {cron: '0 0 * * *'}, encryption: {secret: keys}"
+            })
+    void aRebuildThatWouldBeRefusedWarnsToo(String fields) {
+        var backup = scheduleBeside(HERE).edited("{cluster: db, " + fields + ", " + BackupFixture.S3 + "}");
+
+        assertThat(backup.condition("UsedForRebuild")).startsWith("False RestoreFromDiffers");
     }
 }

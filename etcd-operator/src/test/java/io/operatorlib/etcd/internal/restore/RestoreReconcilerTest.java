@@ -87,6 +87,7 @@ final class RestoreReconcilerTest {
                         null,
                         null,
                         null,
+                        null,
                         null),
                 List.of()));
     }
@@ -155,7 +156,7 @@ final class RestoreReconcilerTest {
     void aRestoreNamesTheOneThatItWaitsFor() {
         requests.add(request(null));
         var other = new Restoration(
-                "r", "stuck", "other", "db-new", "t", "{}", "{}", false, List.of(), null, null, null, null, null);
+                "r", "stuck", "other", "db-new", "t", "{}", "{}", false, List.of(), null, null, null, null, null, null);
         progress.add(new Progress("ns", "db", other, List.of()));
         assertThat(ready()).startsWith("False Pending").contains("EtcdRestore stuck", "delete");
     }
@@ -262,7 +263,7 @@ final class RestoreReconcilerTest {
 
     @Test
     void aRestoreWithoutAClusterIdIsWarnedOfOnce() {
-        assertThat(plan().events()).extracting(Plan.Note::reason).containsExactly("ClusterIdMissing");
+        assertThat(plan().events()).extracting(Plan.Note::reason).containsExactly("StateNotNamed", "ClusterIdMissing");
         requests.add(request(null));
         assertThat(plan().events()).isEmpty();
         requests.clear();
@@ -276,5 +277,20 @@ final class RestoreReconcilerTest {
         assertThat(parse("{'cluster':'db','undo':'wrong','backup':'','clusterId':''}")
                         .decision("back"))
                 .isEqualTo(BackupNames.hash("back " + stored));
+    }
+
+    @Test
+    void aRestoreThatNamesNoStateIsWarnedOfWhenItIsRequested() {
+        assertThat(plan().events().toString()).contains("StateNotNamed", "spec.to: {latest: true}");
+
+        for (String named : List.of(
+                "backup: b, to: {latest: true}",
+                "backup: b, snapshot: 'a.db'",
+                "undo: r",
+                "member: m",
+                "bestVolume: true")) {
+            spec = parse("{cluster: db, " + named + "}");
+            assertThat(plan().events().toString()).doesNotContain("StateNotNamed");
+        }
     }
 }

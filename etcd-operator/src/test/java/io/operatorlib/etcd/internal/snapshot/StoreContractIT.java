@@ -83,6 +83,9 @@ final class StoreContractIT {
             }
             store.delete("shop/db/none");
 
+            assertThat(store.listFolders("shop")).containsExactlyInAnyOrder("shop/db", "shop/db2");
+            assertThat(store.listFolders("shop/db/changes")).isEmpty();
+
             assertThat(store.list("shop/db")).singleElement().satisfies(item -> {
                 assertThat(item.key()).isEqualTo("shop/db/a");
                 assertThat(item.size()).isEqualTo(4);

@@ -3,6 +3,7 @@ package io.operatorlib.kubectl.internal.commands;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import io.operatorlib.kubectl.internal.io.Text;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -263,17 +264,12 @@ final class Diagnosis {
         };
     }
 
-    /** A restore from a continuous backup is refused unless it names a state. */
     private Next restore(String advice) {
-        return backup.is("spec.schedule.continuous", "true")
-                ? next(
-                        advice + " the latest stored state:",
-                        "etcd",
-                        "restore",
-                        cluster.name(),
-                        "--to=latest",
-                        "--backup=" + backup.name())
-                : next(advice + " a snapshot:", "etcd", "restore", cluster.name());
+        var words = new ArrayList<>(List.of("etcd", "restore", cluster.name(), "--to=latest"));
+        if (backup.exists()) {
+            words.add("--backup=" + backup.name());
+        }
+        return next(advice + " the latest stored state:", words.toArray(String[]::new));
     }
 
     private boolean isProgressing() {

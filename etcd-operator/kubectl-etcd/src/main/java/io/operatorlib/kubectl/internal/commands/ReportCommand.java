@@ -59,8 +59,11 @@ final class ReportCommand extends ClusterCommand {
         }
         var operator = findOperator(kubectl);
         var pods = collectObjects(kubectl, cluster);
-        var secrets = new TreeSet<>(
-                Set.of(cluster.name() + "-ca", cluster.name() + "-client", cluster.name() + "-operator-user"));
+        var secrets = new TreeSet<>(Set.of(
+                cluster.name() + "-ca",
+                cluster.name() + "-client",
+                cluster.name() + "-operator-user",
+                cluster.name() + "-token-key"));
         objects.values().forEach(any -> findSecrets(any, false, secrets));
         boolean withLogs = learnSecrets(kubectl, secrets) && !noLogs;
         pods.addAll(

@@ -7,8 +7,8 @@ import io.operatorlib.kubectl.internal.io.Text;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,8 +18,6 @@ import picocli.CommandLine.Option;
 final class RestoreCommand extends ReplaceDataCommand {
     /** A command that is repeated within this time may find a newer snapshot, and still be an accident. */
     private static final Duration RECENT = Duration.ofHours(1);
-
-    private static final int MOST_CANDIDATES = 15;
 
     @Option(
             names = "--snapshot",
@@ -121,14 +119,16 @@ final class RestoreCommand extends ReplaceDataCommand {
         var stores = Store.find(kubectl, cluster, backup);
         if (to.exists()) {
             refuseRepeat(last, !to.has("latest") && agreesWith(last.at("spec"), cluster));
-            return proposeTarget(stores);
+            return proposeTarget(kubectl, cluster, stores);
         }
         var proposal = snapshot.isEmpty()
-                ? proposeNewest(Store.list(kubectl, cluster, stores), cluster)
+                ? proposeNewest(Store.list(kubectl, cluster, stores, identify(cluster)), cluster)
                 : proposeNamed(Store.single(stores));
         refuseRepeat(
                 last,
-                !last.has("spec.to") && last.is("spec.snapshot", proposal.spec().text("snapshot")));
+                !last.has("spec.to")
+                        && last.has("spec.snapshot")
+                        && last.is("spec.snapshot", proposal.spec().text("snapshot")));
         return proposal;
     }
 
@@ -141,8 +141,49 @@ final class RestoreCommand extends ReplaceDataCommand {
         }
     }
 
-    /** Without a listing: the operator refuses a target that is in no period, and names the nearest ones. */
-    private Proposal proposeTarget(List<Store> stores) {
+    private static List<String> identify(Doc cluster) {
+        return List.of("--own=" + cluster.text("metadata.uid") + "," + cluster.text("status.clusterId"));
+    }
+
+    /** The options that the operator gives the pod of this restore. */
+    private List<String> describeRequest(Kubectl kubectl, Doc cluster, Store store) {
+        var request = new ArrayList<>(identify(cluster));
+        request.add("--to=" + (to.has("latest") ? "latest" : to.text("time") + to.text("revision")));
+        request.add("--owner=" + kubectl.namespace() + "/" + store.backup().name());
+        request.add("--max-version=" + cluster.text("spec.version").replaceFirst("^v", ""));
+        if (!snapshot.isEmpty()) {
+            request.add("--snapshot=" + snapshot);
+        }
+        if (!cluster.condition("Ready").is("reason", "DataLost")) {
+            request.add("--no-fallback");
+        }
+        return request;
+    }
+
+    /** Empty if the store cannot be listed. A target needs no listing, because the operator gives that state or changes nothing. */
+    private String preview(Kubectl kubectl, Doc cluster, Store store) {
+        terminal.tell("Reading the store of the EtcdBackup " + store.backup().name() + " ...");
+        Doc choice;
+        try {
+            choice = store.read(kubectl, cluster, describeRequest(kubectl, cluster, store))
+                    .at("choice");
+        } catch (Failure e) {
+            terminal.tell("warning: there is no preview: " + e.text());
+            return "";
+        }
+        if (choice.has("reason") && !dryRun) {
+            throw new Failure(Resources.describe(choice) + ". Nothing was changed.");
+        }
+        if (choice.has("reason") || choice.has("warning")) {
+            terminal.tell("warning: "
+                    + Text.or(choice.text("warning"), "this restore would be refused: " + Resources.describe(choice)));
+        }
+        return choice.has("revision")
+                ? ": revision " + choice.text("revision") + ", from the snapshot " + choice.text("snapshot")
+                : "";
+    }
+
+    private Proposal proposeTarget(Kubectl kubectl, Doc cluster, List<Store> stores) {
         // the changes stay in the store when the continuous backup is turned off
         var continuous =
                 stores.stream().filter(any -> any.findContinuous().isPresent()).toList();
@@ -155,7 +196,7 @@ final class RestoreCommand extends ReplaceDataCommand {
                 : "the last upload";
         return new Proposal(
                 snapshot.isEmpty() ? spec : spec.with("snapshot", snapshot),
-                describeTarget(to) + " in the store of " + name,
+                describeTarget(to) + " in the store of " + name + preview(kubectl, cluster, store.through(name)),
                 "all writes after " + (to.has("latest") ? after : describeTarget(to))
                         + ", also those during the restore");
     }
@@ -167,51 +208,43 @@ final class RestoreCommand extends ReplaceDataCommand {
         return proposal(store.backup().name(), snapshot, snapshot, time);
     }
 
+    /** The operator does not question a named snapshot, so the plugin names only one that the operator's program has chosen. */
     private Proposal proposeNewest(Store.Listing listing, Doc cluster) {
-        var newest = listing.snapshots().stream()
+        var first = listing.choices().stream()
                 .findFirst()
                 .orElseThrow(() -> new Failure("there is no snapshot of " + cluster.name()));
-        if (listing.laterChanges()) {
-            // scripts of 0.2.0 restore the newest snapshot this way, so it is not refused
-            terminal.tell("warning: the store has changes of a continuous backup, which this restore leaves out."
-                    + " To restore them too, add --to latest, or --to with a time or a revision.");
+        var newest = first.at("newest");
+        String holder = Text.or(backup, newest.text("backup"));
+        // scripts of 0.2.0 restore the newest snapshot this way, so it is not refused
+        terminal.tell(
+                listing.laterChanges()
+                        ? "warning: the store has changes of a continuous backup, which this restore leaves out."
+                                + " To restore them too, add --to latest, or --to with a time or a revision."
+                        : "warning: without --to or --snapshot, this restores the newest snapshot.");
+        if (first.has("choice.reason")) {
+            throw new Failure(
+                    first.text("choice.message") + ". The option --snapshot sets that field. Nothing was changed.");
         }
-        var doubt = findDoubt(listing, newest, cluster);
-        if (doubt.isPresent()) {
-            throw new Failure(doubt.get() + ". Name one with --snapshot. The newest are:\n"
-                    + String.join(
-                            "\n",
-                            Store.tabulate(
-                                    listing.snapshots().stream()
-                                            .limit(MOST_CANDIDATES)
-                                            .toList(),
-                                    host.now())));
+        if (listing.choices().stream().anyMatch(other -> other.number("newest.revision") > newest.number("revision"))) {
+            throw new Failure(
+                    "another store has a snapshot with a higher revision than the newest. Name a store with --backup. The newest are:\n"
+                            + String.join(
+                                    "\n",
+                                    Store.tabulate(
+                                            listing.choices().stream()
+                                                    .map(any -> any.at("newest"))
+                                                    .toList(),
+                                            host.now())));
         }
-        return proposal(
-                Text.or(backup, newest.text("backup")),
-                newest.text("name"),
-                Store.describe(newest, host.now()),
-                newest.text("takenAt"));
-    }
-
-    /** The operator does not question a named snapshot, so the plugin names one only in the plain case. */
-    private static Optional<String> findDoubt(Store.Listing listing, Doc newest, Doc cluster) {
-        if (!listing.warnings().isEmpty()) {
-            return Optional.of("not all snapshots can be read");
-        }
-        if (!newest.is("verified", "true")) {
-            return Optional.of("the newest snapshot is not verified");
-        }
-        if (listing.snapshots().stream().anyMatch(any -> any.number("revision") > newest.number("revision"))) {
-            return Optional.of("an older snapshot has a higher revision than the newest");
-        }
-        // an empty cluster that has taken the place of a lost one is backed up too
-        var created = cluster.time("metadata.creationTimestamp");
-        boolean mixed = listing.snapshots().stream()
-                .filter(any -> !any.is("clusterId", newest.text("clusterId")))
-                .anyMatch(other -> !cluster.is("status.clusterId", newest.text("clusterId"))
-                        || other.time("takenAt").isBefore(created));
-        return Optional.of("the snapshots are of different etcd clusters").filter(any -> mixed);
+        var proposal =
+                proposal(holder, newest.text("name"), Store.describe(newest, host.now()), newest.text("takenAt"));
+        // the program of an earlier release has not judged the snapshot, so the operator must
+        return first.has("choice") || listing.laterChanges()
+                ? proposal
+                : new Proposal(
+                        Doc.NONE.with("backup", holder).with("snapshotOf", cluster.name()),
+                        proposal.source(),
+                        proposal.loses());
     }
 
     private static Proposal proposal(String backup, String name, String description, String time) {

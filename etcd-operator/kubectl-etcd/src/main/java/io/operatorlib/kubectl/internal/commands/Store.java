@@ -35,13 +35,16 @@ record Store(List<Doc> backups) {
 
     /** The options of {@code snapshot save} that {@code snapshot list} takes too. */
     private static final Pattern OF_LIST =
-            Pattern.compile("--(cluster|target|store-.*|s3-.*|proxy|no-proxy|workload-identity)(=.*)?");
+            Pattern.compile("--(cluster|target|keys|store-.*|s3-.*|proxy|no-proxy|workload-identity)(=.*)?");
 
     /**
      * @param snapshots the newest first
      * @param laterChanges whether the newest snapshot may lack changes that a continuous backup has stored
+     * @param choices for each store with snapshots, the one with the newest first: its {@code newest} snapshot, and the {@code choice}
+     *     of a restore, which the program of an earlier release does not tell
      */
-    record Listing(List<Doc> snapshots, List<Doc> periods, List<String> warnings, boolean laterChanges) {}
+    record Listing(
+            List<Doc> snapshots, List<Doc> periods, List<String> warnings, boolean laterChanges, List<Doc> choices) {}
 
     /** @param chosen the name of an EtcdBackup; empty for all */
     static List<Store> find(Kubectl kubectl, Doc cluster, String chosen) {
@@ -84,6 +87,11 @@ record Store(List<Doc> backups) {
         return stores.get(0);
     }
 
+    /** The same store, read only with the credentials and keys of one backup. */
+    Store through(String name) {
+        return new Store(backups.stream().filter(any -> any.name().equals(name)).toList());
+    }
+
     Doc backup() {
         return backups.get(0);
     }
@@ -94,25 +102,37 @@ record Store(List<Doc> backups) {
                 .findFirst();
     }
 
-    /** The EtcdBackups of one store may have different Secrets. */
+    /** The EtcdBackups of one store may have different Secrets. The one that took the snapshot comes first. */
     private Doc findKeyHolder(Doc snapshot) {
         return backups.stream()
-                .filter(any -> !Collections.disjoint(any.texts("status.encryption.keys"), snapshot.texts("keys")))
-                .findFirst()
+                .filter(any -> !snapshot.has("keys")
+                        || !Collections.disjoint(any.texts("status.encryption.keys"), snapshot.texts("keys")))
+                .min(Comparator.comparing(any -> !any.name().equals(findOwner(snapshot))))
                 .orElse(backup());
     }
 
+    /** The name of the EtcdBackup that took a snapshot, which may no longer exist; empty if none did. */
+    private static String findOwner(Doc snapshot) {
+        var parts = snapshot.text("owner").split("/", -1);
+        return parts.length > 1 ? parts[1] : "";
+    }
+
     /** Runs {@code snapshot list} in pods like those of the backups, which have the credentials, the volume and the network. */
-    static Listing list(Kubectl kubectl, Doc cluster, List<Store> stores) {
+    static Listing list(Kubectl kubectl, Doc cluster, List<Store> stores, List<String> request) {
         var snapshots = new ArrayList<Doc>();
         var periods = new ArrayList<Doc>();
         var warnings = new ArrayList<String>();
+        var choices = new ArrayList<Doc>();
         boolean laterChanges = false;
         var terminal = new Terminal(kubectl.host());
         for (var store : stores) {
             terminal.tell("Reading the store of the EtcdBackup "
                     + store.backup().name() + (stores.size() > 1 ? " (--backup chooses one)" : "") + " ...");
-            var result = store.read(kubectl, cluster);
+            var result = store.read(kubectl, cluster, request);
+            result.list("snapshots").stream()
+                    .findFirst()
+                    .ifPresent(newest -> choices.add(
+                            result.only("choice").with("newest", withNames(newest, store.findKeyHolder(newest)))));
             result.list("snapshots")
                     .forEach(snapshot -> snapshots.add(withNames(snapshot, store.findKeyHolder(snapshot))));
             result.list("periods")
@@ -130,11 +150,26 @@ record Store(List<Doc> backups) {
         }
         snapshots.sort(
                 Comparator.comparing((Doc snapshot) -> snapshot.time("takenAt")).reversed());
-        return new Listing(snapshots, periods, warnings, laterChanges);
+        choices.sort(
+                Comparator.comparing((Doc any) -> any.time("newest.takenAt")).reversed());
+        return new Listing(snapshots, periods, warnings, laterChanges, choices);
     }
 
-    private Doc read(Kubectl kubectl, Doc cluster) {
-        var template = toListing(findTemplate(kubectl));
+    /** @param request the options of a restore, whose choice the result then has */
+    Doc read(Kubectl kubectl, Doc cluster, List<String> request) {
+        var template = findTemplate(kubectl);
+        var result = run(kubectl, cluster, toListing(template, request));
+        if (result.is("reason", "BadArgument")
+                && !request.isEmpty()) { // the Job of a backup keeps the image of its time
+            result = run(kubectl, cluster, toListing(template, List.of()));
+        }
+        if (!result.has("snapshots")) {
+            throw new Failure("the store of " + backup().name() + " cannot be read: " + Resources.describe(result));
+        }
+        return result;
+    }
+
+    private static Doc run(Kubectl kubectl, Doc cluster, Doc template) {
         try (var job = new TemporaryJob(kubectl, cluster, "list")) {
             var pod = job.run(template, CONTAINER, "terminated", LONGEST_LISTING);
             var result = Doc.parse(
@@ -146,9 +181,6 @@ record Store(List<Doc> backups) {
                         .filter(line -> line.has("snapshots") || line.has("reason"))
                         .findFirst()
                         .orElseThrow(() -> new Failure("the listing has ended without a result:\n" + log));
-            }
-            if (!result.has("snapshots")) {
-                throw new Failure("the store of " + backup().name() + " cannot be read: " + Resources.describe(result));
             }
             return result;
         }
@@ -174,7 +206,7 @@ record Store(List<Doc> backups) {
     }
 
     /** Without etcd's credentials: their Secrets may be what was lost. */
-    private static Doc toListing(Doc template) {
+    private static Doc toListing(Doc template, List<String> request) {
         var arguments = new ArrayList<>(List.of("snapshot", "list"));
         var program = template.find("spec.containers", "name", CONTAINER);
         boolean kept = false;
@@ -184,6 +216,7 @@ record Store(List<Doc> backups) {
                 arguments.add(argument);
             }
         }
+        arguments.addAll(request);
         var listing = program.with("args", arguments)
                 .with(
                         "env",
@@ -229,7 +262,7 @@ record Store(List<Doc> backups) {
                 Text.size(any.number("sizeBytes")),
                 any.is("verified", "true") ? "yes" : "no",
                 any.text("clusterId"),
-                any.text("backup"))));
+                Text.or(findOwner(any), any.text("backup")))));
         return Text.table(rows);
     }
 

@@ -41,7 +41,8 @@ public record MemberTemplate(
         @Nullable EtcdOptions options,
         @Nullable PodSettings pod,
         @Nullable MemberTls tls,
-        @Nullable Map<String, String> flags) {
+        @Nullable Map<String, String> flags,
+        @Nullable Boolean signedTokens) {
 
     private static final String REPOSITORY = "quay.io/coreos/etcd";
 
@@ -81,7 +82,8 @@ public record MemberTemplate(
                 spec.plainOptions(),
                 spec.podSettings(),
                 MemberTls.of(spec.tls(), trust.orElse(null)),
-                spec.flags());
+                spec.flags(),
+                spec.signsTokens() ? true : null);
     }
 
     /** Reads a template. Members of a cluster have the same text, which every reconcile reads, so the last ones are kept. */
@@ -113,8 +115,9 @@ public record MemberTemplate(
         return findDifferingFields(here, there, desired).stream()
                 .map(name -> name.equals("tls")
                         ? MemberTls.difference(tls, desired.tls)
-                        : (name.equals("flags") ? "spec.options." : "spec.") + name + " (members have "
-                                + show(here.get(name)) + ", the spec has " + show(there.get(name)) + ")")
+                        : (name.equals("flags") || name.equals("signedTokens") ? "spec.options." : "spec.") + name
+                                + " (members have " + show(here.get(name)) + ", the spec has " + show(there.get(name))
+                                + ")")
                 .toList();
     }
 
@@ -134,13 +137,33 @@ public record MemberTemplate(
     /** The same template with another release of etcd. */
     public MemberTemplate with(EtcdRelease other) {
         return new MemberTemplate(
-                other.toString(), repository, image, storage, resources, scheduling, options, pod, tls, flags);
+                other.toString(),
+                repository,
+                image,
+                storage,
+                resources,
+                scheduling,
+                options,
+                pod,
+                tls,
+                flags,
+                signedTokens);
     }
 
     /** The same template with the version and the image of another one. */
     public MemberTemplate withImageOf(MemberTemplate other) {
         return new MemberTemplate(
-                other.version, other.repository, other.image, storage, resources, scheduling, options, pod, tls, flags);
+                other.version,
+                other.repository,
+                other.image,
+                storage,
+                resources,
+                scheduling,
+                options,
+                pod,
+                tls,
+                flags,
+                signedTokens);
     }
 
     /** The same template, with the quota of another one if that is higher. Only a rollout checks that the data fits a lower one. */
@@ -167,12 +190,13 @@ public record MemberTemplate(
     /** The same template with another encryption. */
     public MemberTemplate with(@Nullable MemberTls other) {
         return new MemberTemplate(
-                version, repository, image, storage, resources, scheduling, options, pod, other, flags);
+                version, repository, image, storage, resources, scheduling, options, pod, other, flags, signedTokens);
     }
 
     /** The same template with another storage. */
     public MemberTemplate storedIn(@Nullable Storage other) {
-        return new MemberTemplate(version, repository, image, other, resources, scheduling, options, pod, tls, flags);
+        return new MemberTemplate(
+                version, repository, image, other, resources, scheduling, options, pod, tls, flags, signedTokens);
     }
 
     /** The same template. While the authorities that members have to trust are not known, it has those of the other one. */
@@ -185,6 +209,11 @@ public record MemberTemplate(
     /** Tells whether members need a certificate from the operator. */
     public boolean hasIssuedCertificate() {
         return tls != null && tls.secrets() == null;
+    }
+
+    /** Tells whether members need the operator's key for tokens. */
+    public boolean signsTokens() {
+        return Boolean.TRUE.equals(signedTokens);
     }
 
     /** Tells whether clients need TLS. */

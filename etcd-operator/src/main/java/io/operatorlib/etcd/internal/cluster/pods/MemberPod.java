@@ -27,6 +27,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.secrets.TokenKey;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +133,9 @@ public final class MemberPod {
         if (template.tls() != null) {
             annotations.put(Annotations.PEER_PORT, "members-only");
         }
+        if (template.signsTokens()) {
+            TokenKey.findFingerprint(seen).ifPresent(key -> annotations.put(TokenKey.FINGERPRINT, key));
+        }
         // without the restored data, a member must not start an empty cluster
         annotations.putAll(JoinFlags.annotations(record.restores(name) ? "existing" : state, members));
         if (record.restores(name)) {
@@ -162,6 +166,9 @@ public final class MemberPod {
                 .addContainersItem(container(name))
                 .addVolumesItem(volume(name));
         new MemberTlsFiles(template, seen.meta(), name).volumes(seen).forEach(spec::addVolumesItem);
+        if (template.signsTokens()) {
+            MemberTokens.addTo(spec, spec.getContainers().get(0), seen.meta(), template);
+        }
         if (!scheduling.nodeSelector().isEmpty()) {
             spec.nodeSelector(scheduling.nodeSelector());
         }

@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class MemberTlsFiles {
     private static final String SERVER = "server-tls";
     private static final String PEER = "peer-tls";
-    private static final String FOLDER = "/etc/etcd/";
+    static final String FOLDER = "/etc/etcd/";
 
     /** Before this minor version, some flags have a prefix. */
     private static final int WITHOUT_PREFIX = 6;
 
     /** Readable for the group of the volumes, in which etcd runs. */
-    private static final int MODE = 0440;
+    static final int MODE = 0440;
 
     private final MemberTemplate template;
     private final Meta cluster;

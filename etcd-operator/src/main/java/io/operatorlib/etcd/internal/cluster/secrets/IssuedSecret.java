@@ -10,7 +10,10 @@ import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec.Files;
 import io.operatorlib.tls.Certificate;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,7 +28,7 @@ import java.util.TreeMap;
  * @param next the authority that will replace this one, if it is one
  * @param gateway the certificate without a common name, in the Secret of clients
  * @param damaged whether somebody has changed its files so that they do not fit together
- * @param password of the {@link OperatorUser}; empty in Secrets with certificates
+ * @param password of the {@link OperatorUser}, or the {@link TokenKey}; empty in Secrets with certificates
  * @param copies what the Secret of that name stores
  * @param copiedFiles all data of that Secret; empty for the others
  */
@@ -96,6 +99,21 @@ public record IssuedSecret(
         return seen.owned(IssuedSecret.class).stream()
                 .filter(secret -> secret.name().equals(name))
                 .findFirst();
+    }
+
+    static Optional<String> findPassword(Observed<?, ?> seen, String name) {
+        return find(seen, name).map(IssuedSecret::password).filter(password -> !password.isEmpty());
+    }
+
+    /** A hash that reveals nothing of a text which begins with a random password. */
+    static String digest(String text) {
+        try {
+            // a truncated variant of SHA-2, so a known hash cannot be extended
+            var hash = MessageDigest.getInstance("SHA-512/224");
+            return HexFormat.of().formatHex(hash.digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-512/224", e);
+        }
     }
 
     /** The text of a file; empty if there is none. */

@@ -4,10 +4,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -21,9 +17,7 @@ public record OperatorUser(String password) {
 
     /** Empty until its Secret exists. */
     public static Optional<OperatorUser> find(Observed<?, ?> seen) {
-        return IssuedSecret.find(seen, SecretNames.operatorUser(seen.meta()))
-                .map(IssuedSecret::password)
-                .filter(password -> !password.isEmpty())
+        return IssuedSecret.findPassword(seen, SecretNames.operatorUser(seen.meta()))
                 .map(OperatorUser::new);
     }
 
@@ -41,13 +35,7 @@ public record OperatorUser(String password) {
 
     /** A hash of a text that cannot be computed, or used to guess the text, without this user's password. */
     public String digest(String text) {
-        try {
-            // a truncated variant of SHA-2, so a known hash cannot be extended
-            var hash = MessageDigest.getInstance("SHA-512/224");
-            return HexFormat.of().formatHex(hash.digest((password + text).getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-512/224", e);
-        }
+        return IssuedSecret.digest(password + text);
     }
 
     /** Never contains the password. */

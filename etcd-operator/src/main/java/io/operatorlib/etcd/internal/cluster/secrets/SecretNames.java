@@ -37,11 +37,16 @@ public final class SecretNames {
 
     /** Those that belong to no member. */
     public static List<String> shared(Meta cluster) {
-        return List.of(authority(cluster), client(cluster.name()), operatorUser(cluster));
+        return List.of(authority(cluster), client(cluster.name()), operatorUser(cluster), tokenKey(cluster));
     }
 
     /** The password of the {@link OperatorUser}. */
     public static String operatorUser(Meta cluster) {
         return cluster.name() + "-operator-user";
+    }
+
+    /** The {@link TokenKey}. */
+    public static String tokenKey(Meta cluster) {
+        return cluster.name() + "-token-key";
     }
 }

@@ -83,7 +83,13 @@ public record ClusterOptions(
                 + " experimental- prefix is added where the version needs it. Unknown flags and those that the"
                 + " operator manages are rejected.")
         @Nullable
-        Map<String, String> flags) {
+        Map<String, String> flags,
+
+        @Description(
+                "Whether members sign their login tokens (JWT) with a key that the operator keeps. Clients with a"
+                        + " password then keep working after a restore; otherwise they hang until they are restarted. Default: false.")
+        @Nullable
+        Boolean signedTokens) {
 
     public ClusterOptions {
         var set = new TreeMap<String, String>(flags == null ? Map.of() : flags);
@@ -103,6 +109,7 @@ public record ClusterOptions(
                         options.electionTimeoutMillis(),
                         options.autoCompactionMode(),
                         options.autoCompactionRetention(),
+                        null,
                         null);
     }
 

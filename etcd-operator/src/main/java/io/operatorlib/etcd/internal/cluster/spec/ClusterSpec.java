@@ -182,6 +182,15 @@ public record ClusterSpec(
         return clientService == null ? ClientServiceSpec.NONE : clientService;
     }
 
+    /** Tells whether clients must log in, as far as the spec shows it. */
+    public boolean requiresUsers() {
+        return authentication == null ? userSecret != null : authentication.enabled();
+    }
+
+    public boolean signsTokens() {
+        return options != null && Boolean.TRUE.equals(options.signedTokens());
+    }
+
     public boolean isPaused() {
         return Boolean.TRUE.equals(paused);
     }

@@ -127,6 +127,10 @@ public final class SpecCheck {
         problems.addAll(TemplateRules.MEMBER.problems("spec.pod.template", pod == null ? null : pod.template()));
         EtcdRelease.parse(spec.version())
                 .ifPresent(release -> problems.addAll(new ExtraFlags(spec.flags(), release.minor()).problems()));
+        var flags = spec.flags();
+        if (spec.signsTokens() && flags != null && flags.containsKey("auth-token")) {
+            problems.add("spec.options.flags.auth-token cannot be set beside spec.options.signedTokens: remove one");
+        }
         return problems;
     }
 

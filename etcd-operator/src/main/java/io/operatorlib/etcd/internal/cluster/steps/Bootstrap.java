@@ -18,6 +18,7 @@ import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
+import io.operatorlib.etcd.internal.cluster.secrets.TokenKey;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
@@ -96,7 +97,7 @@ public final class Bootstrap {
         if (problem.isPresent()) {
             return Contribution.blocked(Reason.SPEC_INVALID, problem.get());
         }
-        var unavailable = initialData.unavailable(seen.spec());
+        var unavailable = initialData.unavailable(seen.spec()).or(() -> TokenKey.findWait(seen));
         if (unavailable.isPresent()) {
             return Contribution.waiting(Plan.withoutStatus(), Reason.BOOTSTRAPPING, unavailable.get());
         }

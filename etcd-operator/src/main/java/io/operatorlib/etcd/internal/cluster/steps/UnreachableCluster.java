@@ -67,7 +67,7 @@ public final class UnreachableCluster {
 
     /** Empty unless the quorum is lost. */
     private Optional<Report> findLoss() {
-        long withData = members.stream().filter(this::hasData).count();
+        long withData = members.stream().filter(view::hasData).count();
         if (withData == 0) {
             return Optional.of(Report.blocked(
                     Reason.DATA_LOST,
@@ -101,7 +101,7 @@ public final class UnreachableCluster {
     }
 
     private String describeLoss() {
-        var lost = members.stream().filter(name -> !hasData(name)).toList();
+        var lost = members.stream().filter(name -> !view.hasData(name)).toList();
         int withData = members.size() - lost.size();
         return withData >= Quorum.of(members.size())
                 ? "there has been no quorum for minutes (" + outage.causes(view)
@@ -117,7 +117,7 @@ public final class UnreachableCluster {
 
     private RecoveryAdvice proposeRecovery() {
         var withVolume = record.formed().stream()
-                .filter(name -> hasData(name) && inventory.keptOnVolume(name))
+                .filter(name -> view.hasData(name) && inventory.keptOnVolume(name))
                 .min(Comparator.comparing(this::obstacles));
         // the operator may still have a token, but the pod of a restore would have to log in
         return new RecoveryAdvice(
@@ -202,18 +202,5 @@ public final class UnreachableCluster {
                 + (!inventory.names().stream().allMatch(inventory::usesVolume)
                         ? ""
                         : ", or delete the pods of all members at once: their data is on volumes");
-    }
-
-    private boolean hasData(String name) {
-        var pod = inventory.pods().get(name);
-        if (record.hasFormed() && pod != null && pod.health().unreadySinceDataLoss()) {
-            return false;
-        }
-        if (inventory.usesVolume(name)) {
-            return inventory.keptOnVolume(name);
-        }
-        return pod != null
-                && !pod.ended()
-                && record.armed().getOrDefault(name, pod.uid()).equals(pod.uid());
     }
 }

@@ -402,4 +402,18 @@ public final class ClusterView {
     public Plan<ClusterStatus> requeueAt(Optional<Instant> time) {
         return requeueAt(time.orElse(now()));
     }
+
+    /** Tells whether the data of a member exists, in its pod or on its volume. */
+    public boolean hasData(String name) {
+        var pod = inventory.pods().get(name);
+        if (record().hasFormed() && pod != null && pod.health().unreadySinceDataLoss()) {
+            return false;
+        }
+        if (inventory.usesVolume(name)) {
+            return inventory.keptOnVolume(name);
+        }
+        return pod != null
+                && !pod.ended()
+                && record().armed().getOrDefault(name, pod.uid()).equals(pod.uid());
+    }
 }

@@ -15,6 +15,7 @@ import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.secrets.PeerPort;
+import io.operatorlib.etcd.internal.cluster.secrets.TokenKey;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
@@ -126,7 +127,9 @@ final class MemberTemplates {
                                         .isPresent()
                                 && (persistent || mayShareNodes(template.schedule())))
                         || pod.filter(this::needsRemount).isPresent()
-                        || pod.filter(known -> requested.restarted().contains(known.uid()))
+                        || pod.filter(known -> requested.restarted().contains(known.uid())
+                                        || (template.signsTokens()
+                                                && TokenKey.hasChangedFor(seen, known.annotations())))
                                 .filter(any -> persistent || grows)
                                 .isPresent()
                         || pod.filter(known -> PeerPort.needsNewPod(seen, known.annotations()))

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.continuous.replay;
 
+import io.operatorlib.etcd.internal.continuous.choice.Point;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Progress;
@@ -38,7 +39,7 @@ final class Replay {
     /** An idle cluster has one each minute, and only the first few of a revision bring a hash. */
     private static final int MOST_EMPTY_SEGMENTS = 10;
 
-    private final PointChoice.Point point;
+    private final Point point;
     private final KeyHistory history;
     private final List<LogEntry.Hash> hashes = new ArrayList<>();
     private long reached;
@@ -50,7 +51,7 @@ final class Replay {
      */
     record Result(@Nullable Instant time, long provenRevision, String verification, boolean contradicted) {}
 
-    private Replay(PointChoice.Point point, KeyHistory history) {
+    private Replay(Point point, KeyHistory history) {
         this.point = point;
         this.history = history;
         reached = point.base().manifest().revision();
@@ -59,8 +60,7 @@ final class Replay {
                 : point.time();
     }
 
-    static Result run(
-            PointChoice.Point point, KeyHistory history, SnapshotStore store, Encoding encoding, Progress progress)
+    static Result run(Point point, KeyHistory history, SnapshotStore store, Encoding encoding, Progress progress)
             throws IOException {
         var replay = new Replay(point, history);
         if (replay.reached < point.revision() || !point.base().manifest().verified()) {

@@ -96,6 +96,7 @@ final class Keeper {
     private String snapshotsOf = "";
     private Duration nextPause = FIRST_PAUSE;
     private @Nullable SnapshotException snapshotFailure;
+    private volatile boolean takingSnapshot;
 
     Keeper(
             String cluster,
@@ -249,6 +250,10 @@ final class Keeper {
                 : Optional.empty();
     }
 
+    boolean isTakingSnapshot() {
+        return takingSnapshot;
+    }
+
     private static int parseMinor(String version) {
         return EtcdRelease.parse(version).map(EtcdRelease::minor).orElse(0);
     }
@@ -261,6 +266,7 @@ final class Keeper {
         snapshotsOf = clusterId;
         var began = clock.instant();
         int factor = PAUSE_FACTOR;
+        takingSnapshot = true;
         try {
             snapshot.run();
             if (!users.equals(storedUsers)) {
@@ -274,6 +280,7 @@ final class Keeper {
             }
             throw e;
         } finally {
+            takingSnapshot = false;
             snapshotPause.startAfter(began, factor, nextPause);
             calm.start(nextPause.plus(LONGEST_PAUSE));
             nextPause = Comparators.min(nextPause.multipliedBy(2), LONGEST_PAUSE);

@@ -148,6 +148,12 @@ final class Uploader {
                 .findFirst();
     }
 
+    /** A member that broke off the last snapshot says nothing about the one that is being taken, which may take minutes. */
+    private boolean isCurrent(Task task, Failure failure) {
+        return failure.cause().reason() != Reason.EtcdUnreachable
+                || (hasLasted(failure.since(), FAILOVER) && !(task == Task.KEEP && keeper.isTakingSnapshot()));
+    }
+
     synchronized UploaderReport report() {
         var recording = follower.recording();
         long stored =
@@ -161,9 +167,9 @@ final class Uploader {
                         recording.map(any -> any.lastTimeAt(stored)).stream())
                 .forEach(time -> completeAt = Comparators.max(completeAt, time));
         var lag = Duration.between(completeAt.equals(Instant.EPOCH) ? started : completeAt, clock.instant());
-        var failure = failures.values().stream()
-                .filter(any -> any.cause().reason() != Reason.EtcdUnreachable || hasLasted(any.since(), FAILOVER))
-                .map(Failure::cause)
+        var failure = failures.entrySet().stream()
+                .filter(any -> isCurrent(any.getKey(), any.getValue()))
+                .map(any -> any.getValue().cause())
                 .findFirst();
         List<String> present = List.of();
         try {

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  *     the operator replaces no member
  * @param undoKeys for the snapshot of the present members, if the source has no keys
  * @param scheduled true if {@code backup} has a schedule, so that its name stands for no particular state; otherwise null
+ * @param replacesData true if a member has data, so that {@code latest} must not fall back to an earlier state; otherwise null
  */
 public record SeedRestore(
         String image,
@@ -63,14 +64,15 @@ public record SeedRestore(
         @Nullable String backup,
         @Nullable Boolean removesSeed,
         @Nullable SnapshotEncryption undoKeys,
-        @Nullable Boolean scheduled) {
+        @Nullable Boolean scheduled,
+        @Nullable Boolean replacesData) {
     private static final Gson GSON = new Gson();
 
     private static final String SCRATCH_VOLUME = "tmp";
 
     /** The restore of a stored snapshot into a new cluster. */
     public SeedRestore(String image, RestoreSource source, Instant now) {
-        this(image, source, null, null, Revisions.at(now, 0), null, null, null, true, null, null);
+        this(image, source, null, null, Revisions.at(now, 0), null, null, null, true, null, null, null);
     }
 
     /** Why a snapshot cannot be restored, with what to do; empty if it can. */
@@ -249,6 +251,11 @@ public record SeedRestore(
                 arguments.addAll(List.of("--owner", cluster.namespace() + "/" + backup));
                 if (Boolean.TRUE.equals(scheduled) && source.to() == null) {
                     arguments.add("--scheduled");
+                }
+                if (Boolean.TRUE.equals(replacesData)
+                        && source.to() != null
+                        && source.to().latest() != null) {
+                    arguments.add("--no-fallback");
                 }
             }
             if (clusterId != null) {

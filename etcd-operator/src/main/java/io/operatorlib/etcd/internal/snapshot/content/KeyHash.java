@@ -37,6 +37,8 @@ public final class KeyHash {
 
     private final KeyTree tree;
     private final long compactRevision;
+    private final long hashedRevision;
+    private final ChangeDigest laterChanges = new ChangeDigest();
 
     /** The leaves in the order of the file: page in the upper half, place in the order of revisions in the lower one. */
     private final long[] inFile;
@@ -69,9 +71,11 @@ public final class KeyHash {
     /**
      * Prepares the computation.
      *
+     * @param hashedRevision that of the hash. The revisions after it go into {@link #laterChanges}
      * @param compactRevision that of the living cluster's answer, which may be newer than the snapshot's
      */
-    public KeyHash(KeyTree tree, long compactRevision, Memory memory) {
+    public KeyHash(KeyTree tree, long hashedRevision, long compactRevision, Memory memory) {
+        this.hashedRevision = hashedRevision;
         this.tree = tree;
         this.compactRevision = compactRevision;
         this.kept = new Longs(memory);
@@ -138,17 +142,26 @@ public final class KeyHash {
     }
 
     private void add(int place, Page leaf) {
-        isKept[place] = leaf.count() > 0 && revision(leaf, 0) <= compactRevision;
+        int count = leaf.count();
+        while (count > 0 && revision(leaf, count - 1) > hashedRevision) {
+            count--;
+            laterChanges.add(
+                    revision(leaf, count),
+                    leaf.bytes(),
+                    leaf.keyStart(count) + leaf.keySize(count),
+                    leaf.valueSize(count));
+        }
+        isKept[place] = count > 0 && revision(leaf, 0) <= compactRevision;
         if (isKept[place]) {
             first[place] = kept.size();
-            for (int i = 0; i < leaf.count(); i++) {
+            for (int i = 0; i < count; i++) {
                 keep(leaf, i);
             }
             second[place] = kept.size();
             return;
         }
         crc.reset();
-        for (int i = 0; i < leaf.count(); i++) {
+        for (int i = 0; i < count; i++) {
             int size = leaf.keySize(i) + leaf.valueSize(i);
             crc.update(leaf.bytes(), leaf.keyStart(i), size);
             second[place] += size;
@@ -199,7 +212,11 @@ public final class KeyHash {
         return hash ^ (hash >>> 29);
     }
 
-    /** Tells whether the living cluster's hash at the snapshot's revision is that of the snapshot. To be called once, at the end. */
+    public ChangeDigest laterChanges() {
+        return laterChanges;
+    }
+
+    /** Tells whether the living cluster's hash is that of the snapshot. To be called once, at the end. */
     public boolean matches(int clusterHash) {
         if (next < inFile.length) {
             throw new ContentException("ends before its last key");

@@ -170,6 +170,14 @@ final class AzureStore implements SnapshotStore {
     }
 
     @Override
+    public List<String> listFolders(String folder) {
+        return call(() -> container.listBlobsByHierarchy(target.object(folder) + "/").stream()
+                .filter(blob -> Boolean.TRUE.equals(blob.isPrefix()))
+                .map(blob -> target.folder(blob.getName()))
+                .toList());
+    }
+
+    @Override
     public void delete(String key) {
         call(() -> blob(key).deleteIfExists());
     }

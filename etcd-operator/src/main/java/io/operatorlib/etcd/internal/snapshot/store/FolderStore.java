@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -192,6 +193,19 @@ public final class FolderStore implements SnapshotStore {
             }
         } catch (NoSuchFileException e) {
             // nothing was stored yet
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    @Override
+    public List<String> listFolders(String folder) {
+        try (var files = Files.list(path(folder))) {
+            return files.filter(Files::isDirectory)
+                    .map(found -> folder + "/" + found.getFileName())
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
         } catch (IOException e) {
             throw failed(e);
         }

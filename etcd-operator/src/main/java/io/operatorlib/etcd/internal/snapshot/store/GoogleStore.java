@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -225,6 +226,10 @@ final class GoogleStore implements SnapshotStore {
 
     @Override
     public void scan(String folder, Consumer<Item> each) {
+        scan(folder, each, subfolder -> {});
+    }
+
+    private void scan(String folder, Consumer<Item> each, Consumer<String> subfolders) {
         callBucket(() -> {
             var request = storage.objects()
                     .list(target.bucket())
@@ -238,10 +243,19 @@ final class GoogleStore implements SnapshotStore {
                             object.getSize() == null ? 0 : object.getSize().longValue(),
                             Instant.ofEpochMilli(object.getUpdated().getValue())));
                 }
+                Objects.requireNonNullElse(page.getPrefixes(), List.<String>of())
+                        .forEach(prefix -> subfolders.accept(target.folder(prefix)));
                 request.setPageToken(page.getNextPageToken());
             } while (request.getPageToken() != null);
             return true;
         });
+    }
+
+    @Override
+    public List<String> listFolders(String folder) {
+        var folders = new ArrayList<String>();
+        scan(folder, item -> {}, folders::add);
+        return folders;
     }
 
     @Override

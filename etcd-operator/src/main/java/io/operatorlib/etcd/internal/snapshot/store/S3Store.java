@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.snapshot.store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -125,6 +126,18 @@ final class S3Store implements SnapshotStore {
                     .forEach(each);
             return true;
         });
+    }
+
+    @Override
+    public List<String> listFolders(String folder) {
+        return call(() -> client
+                .listObjectsV2Paginator(request -> request.bucket(bucket)
+                        .prefix(target.object(folder) + "/")
+                        .delimiter("/"))
+                .commonPrefixes()
+                .stream()
+                .map(found -> target.folder(found.prefix()))
+                .toList());
     }
 
     @Override

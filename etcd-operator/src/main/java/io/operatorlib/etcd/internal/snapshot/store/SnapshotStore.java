@@ -99,6 +99,9 @@ public interface SnapshotStore extends AutoCloseable {
     /** Passes on the objects of {@link #list} in any order, without holding them in memory. */
     void scan(String folder, Consumer<Item> each);
 
+    /** The folders directly in a folder, as {@link #scan} takes them. */
+    List<String> listFolders(String folder);
+
     /** Deletes an object if it exists. */
     void delete(String key);
 

@@ -79,4 +79,9 @@ public record Target(String scheme, String bucket, String path) {
             default -> FolderStore.shared(Path.of(path));
         };
     }
+
+    /** The folder for a common prefix in a listing, which ends with a slash. */
+    String folder(String commonPrefix) {
+        return key(commonPrefix).replaceFirst("/$", "");
+    }
 }

@@ -39,7 +39,7 @@ final class RolloutTest {
     private static final List<Unit> KINDS = kinds();
 
     private static MemberTemplate template(String version, @Nullable EtcdOptions options) {
-        return new MemberTemplate(version, null, null, null, null, null, options, null, null, null);
+        return new MemberTemplate(version, null, null, null, null, null, options, null, null, null, null);
     }
 
     private static List<Unit> kinds() {

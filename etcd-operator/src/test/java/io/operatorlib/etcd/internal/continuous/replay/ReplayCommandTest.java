@@ -213,6 +213,11 @@ final class ReplayCommandTest {
     void aSnapshotWithoutAQuorumDoesNotKeepTheLatestChangesFromBeingRestored() throws IOException {
         storeSegment("a-1-3-1000-3000");
         storeSnapshot("later", "a", 4, false, "hourly");
+        assertThat(replay("latest").text("warning")).contains("unproven");
+        var manifest = store.resolve("shop/db/later.json");
+        Files.writeString(
+                manifest,
+                Files.readString(manifest).replace(": \"verified\"", ": \"its keys are not those of 2 of 3 members\""));
         assertThat(replay("latest").reason()).isEqualTo("SnapshotAmbiguous");
 
         storeSegment("a-3-4-3000-4000");
@@ -260,7 +265,7 @@ final class ReplayCommandTest {
         storeSnapshot("later", "b", 1, true, "neighbour");
         moveTo("neighbour", storeSegment("b-1-9-3000-900000"));
 
-        var restored = replay("latest", "--owner=shop/hourly", "--own=a");
+        var restored = replay("latest", "--owner=shop/hourly", "--own=a", "--no-fallback");
 
         assertThat(restored.text("clusterId")).isEqualTo("a");
         assertThat(readKeys()).containsExactly("k2", "k3");
@@ -336,7 +341,7 @@ final class ReplayCommandTest {
 
         var fetched = fetch("--owner=shop/nightly", "--scheduled");
         assertThat(fetched.number("revision")).isEqualTo(2);
-        assertThat(fetched.text("warning")).contains("to: {latest: true}");
+        assertThat(fetched.text("warning")).contains("to: {latest: true}", "to: {revision: 3}");
         assertThat(fetch("--owner=shop/hourly", "--scheduled").reason()).isEqualTo("SnapshotAmbiguous");
         assertThat(fetch("--owner=shop/nightly").number("revision")).isEqualTo(2);
     }
@@ -378,5 +383,43 @@ final class ReplayCommandTest {
         assertThat(replay("2").text("message")).contains("a.db", "d.db");
         assertThat(replay("latest", "--from=file://" + store + "/shop/db/a.db").number("revision"))
                 .isEqualTo(9);
+    }
+
+    @Test
+    void aClusterWithDataGetsNoEarlierStateIfTheLatestIsDamaged() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("later", "a", 4, true, "manual");
+        Files.writeString(store.resolve("shop/db/later.db"), "cut");
+
+        var refused = replay("latest", "--owner=shop/hourly", "--no-fallback");
+
+        assertThat(refused.text("message")).contains("later.db has 3 bytes").endsWith("to: {revision: 3}");
+        assertThat(output).isEmptyDirectory();
+        assertThat(replay("3", "--owner=shop/hourly").exitCode()).isZero();
+    }
+
+    @Test
+    void theLatestStateHasTheHigherRevisionOfTwoSnapshotsThatBeganAtOnce() throws IOException {
+        storeSnapshot("b", "a", 9, true, "hourly", Instant.ofEpochSecond(20));
+        storeSnapshot("c", "a", 8, true, "nightly", Instant.ofEpochSecond(21));
+
+        assertThat(replay("latest").number("revision")).isEqualTo(9);
+    }
+
+    @Test
+    void anOptionalRestoreDoesNotOverlookChangesWhoseSnapshotsAreGone() throws IOException {
+        storeSegment("a-5-9-5000-9000");
+        Files.delete(store.resolve("shop/db/a.db"));
+        Files.delete(store.resolve("shop/db/a.json"));
+        Files.createFile(store.resolve("shop/db/start-empty"));
+
+        assertThat(fetch("--or-file", "--or-empty", "--require-marker").text("message"))
+                .contains("up to revision 9", "shop/db/changes");
+        storeSnapshot("b", "a", 2, true, "nightly");
+        assertThat(fetch("--or-empty").reason()).isEqualTo("TargetUnavailable");
+        assertThat(output).isEmptyDirectory();
+
+        storeSnapshot("c", "a", 5, true, "nightly");
+        assertThat(fetch("--or-empty").number("revision")).isEqualTo(9);
     }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
+import io.operatorlib.etcd.internal.continuous.choice.RestoreChoice;
+import io.operatorlib.etcd.internal.continuous.choice.StateRequest;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.continuous.log.SegmentWriter;
@@ -48,8 +50,13 @@ final class SlowStoreReplayTest {
         for (int after = 1; after <= SEGMENTS_OF_A_DAY; after++) {
             storeSegment(after);
         }
-        var stored = StoredChanges.list(store, "shop/db", new Catalog(store, "shop/db").list());
-        var point = new PointChoice(stored, List.of(), (segment, each) -> {}).chooseLatest(false);
+        var stored = ChangeListing.read(store, "shop/db", new Catalog(store, "shop/db").list());
+        var latest = new StateRequest(
+                StateRequest.Relative.LATEST, Optional.empty(), Optional.empty(), List.of(), false, false);
+        var point = RestoreChoice.of(stored, latest, (segment, each) -> {})
+                .orElseThrow()
+                .replay()
+                .orElseThrow();
         var rounds = new AtomicInteger();
         var round = new CyclicBarrier(ReadAhead.WINDOW, rounds::incrementAndGet);
         store.onRequest = () -> await(round);

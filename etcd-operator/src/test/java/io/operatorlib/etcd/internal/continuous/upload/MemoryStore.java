@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -79,6 +80,17 @@ public final class MemoryStore implements SnapshotStore {
             answer(refusesListing);
         }
         items.forEach(each);
+    }
+
+    @Override
+    public List<String> listFolders(String folder) {
+        answer(refusesListing);
+        int start = folder.length() + 1;
+        return objects.keySet().stream()
+                .filter(key -> key.startsWith(folder + "/") && key.indexOf('/', start) > 0)
+                .map(key -> key.substring(0, key.indexOf('/', start)))
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
-import io.operatorlib.etcd.internal.continuous.replay.StoredChanges;
+import io.operatorlib.etcd.internal.continuous.replay.ChangeListing;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
@@ -284,7 +285,7 @@ final class UploaderTest {
         assertThat(rig.report().reason()).isNull();
         assertThat(rig.report().storedRevision()).isEqualTo(etcd.revision);
         assertThat(rig.snapshots).hasSize(2);
-        var periods = StoredChanges.list(rig.store, "shop/db", new Catalog(rig.store, "shop/db").list())
+        var periods = ChangeListing.read(rig.store, "shop/db", new Catalog(rig.store, "shop/db").list())
                 .periods();
         assertThat(periods).isEqualTo(rig.report().periods());
         assertThat(periods.get(0))
@@ -485,5 +486,21 @@ final class UploaderTest {
         rig.now = rig.now.plusSeconds(15);
         rig.step(Uploader.Task.KEEP);
         assertThat(rig.requests).hasValueBetween(1, 50);
+    }
+
+    @Test
+    void aSnapshotThatBrokeOffIsNotReportedWhileTheNextIsTaken() {
+        var reasons = new ArrayList<String>();
+        rig.duringSnapshot = () -> {
+            rig.now = rig.now.plusSeconds(10);
+            reasons.add(rig.uploader.report().reason());
+            throw new SnapshotException(SnapshotException.Reason.EtcdUnreachable, "the member was restarted");
+        };
+        etcd.clusterId = "b2";
+
+        rig.idle(60);
+
+        assertThat(reasons).hasSizeGreaterThan(1).containsOnlyNulls();
+        assertThat(rig.report().reason()).isEqualTo("EtcdUnreachable");
     }
 }

@@ -61,6 +61,13 @@ public final class WrongEdits {
                         "image: '%s:v" + Case.VERSION + "'",
                         "example.com/ectd",
                         "example.com/etcd"),
+                ofMembers(
+                                "two-kinds-of-token",
+                                Fate.EDIT_REFUSED,
+                                "options: {signedTokens: true, flags: {auth-token: '%s'}}",
+                                "simple",
+                                "")
+                        .namedBy("signedTokens"),
                 ofMembers("flag-typo", Fate.EDIT_REFUSED, "options: {flags: {%s: warn}}", "log-levle", "log-level"),
                 ofMembers(
                         "flag-value",

@@ -1,6 +1,8 @@
-package io.operatorlib.etcd.internal.snapshot;
+package io.operatorlib.etcd.internal.continuous.choice;
 
+import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.Revisions;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.time.Duration;
@@ -18,7 +20,7 @@ import java.util.Optional;
  * without data, or of another installation. The newest one continues another if it has the same etcd cluster or EtcdCluster, or if
  * its cluster was restored after that snapshot was taken.
  */
-public final class SnapshotChoice {
+final class SnapshotChoice {
     /** Earlier releases restored a billion above the revision of the snapshot. */
     private static final long RESTORED = 1_000_000_000;
 
@@ -41,7 +43,16 @@ public final class SnapshotChoice {
      *
      * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
      */
-    public static Optional<Snapshot> of(Catalog.Listing listing, List<String> own) {
+    static Optional<Snapshot> of(Catalog.Listing listing, List<String> own) {
+        return read(listing).map(choice -> choice.chooseNewest(own));
+    }
+
+    /** Like {@link #of}, for the latest state. The snapshot need not be verified, as long as no member has contradicted it. */
+    static Optional<Snapshot> ofLatest(Catalog.Listing listing, List<String> own) {
+        return read(listing).map(choice -> choice.chooseLatest(own));
+    }
+
+    private static Optional<SnapshotChoice> read(Catalog.Listing listing) {
         var readable = listing.snapshots().stream().findFirst();
         for (var unreadable : listing.unreadable()) {
             if (readable.isEmpty() || unreadable.key().compareTo(readable.get().key()) > 0) {
@@ -55,21 +66,49 @@ public final class SnapshotChoice {
                         unreadable.cause());
             }
         }
-        return readable.map(any -> new SnapshotChoice(listing.snapshots()).choose(own));
+        return readable.map(any -> new SnapshotChoice(listing.snapshots()));
     }
 
     /** Leaves out the snapshots of other owners. Fails if there are only such. */
-    public static Catalog.Listing limitTo(String owner, Catalog.Listing listing) {
-        var owned = listing.snapshots().stream()
-                .filter(any -> owner.equals(any.manifest().owner()))
-                .toList();
-        if (owned.isEmpty() && !listing.snapshots().isEmpty()) {
+    static Catalog.Listing limitTo(String owner, Catalog.Listing listing) {
+        var owned = listing.filter(any -> owner.equals(any.manifest().owner()));
+        if (owned.snapshots().isEmpty() && !listing.snapshots().isEmpty()) {
             throw new SnapshotChoice(listing.snapshots()).ambiguous(owner + " has taken none of the snapshots");
         }
-        return new Catalog.Listing(owned, listing.unreadable(), listing.withoutManifest());
+        return owned;
     }
 
-    private Snapshot choose(List<String> own) {
+    private Snapshot chooseNewest(List<String> own) {
+        requireOneLine(own);
+        if (!newest.manifest().verified() && hasVerified()) {
+            throw ambiguous("the newest snapshot is not verified, and the verified ones lack its writes");
+        }
+        return newest;
+    }
+
+    /** Of two Jobs that begin at once, the first may get the higher revision. */
+    private Snapshot chooseLatest(List<String> own) {
+        requireOneLine(own);
+        var latest = snapshots.stream()
+                .filter(any ->
+                        any.manifest().clusterId().equals(newest.manifest().clusterId()))
+                .reduce(
+                        newest,
+                        (best, older) ->
+                                older.manifest().revision() > best.manifest().revision() ? older : best);
+        if (latest.manifest().isContradicted() && hasVerified()) {
+            throw ambiguous("the snapshot " + Catalog.name(latest.key())
+                    + " has failed its verification, and the verified ones lack its writes");
+        }
+        return latest;
+    }
+
+    private boolean hasVerified() {
+        return snapshots.stream().anyMatch(any -> any.manifest().verified());
+    }
+
+    /** Fails unless the newest snapshot continues all others. */
+    private void requireOneLine(List<String> own) {
         boolean passesOverOwn = !isOf(newest, own) && snapshots.stream().anyMatch(any -> isOf(any, own));
         if (passesOverOwn || !snapshots.stream().allMatch(this::isContinued)) {
             throw ambiguous("the snapshots are of different etcd clusters with the same name");
@@ -85,14 +124,9 @@ public final class SnapshotChoice {
                     "the newest snapshot has a lower revision than an older one, as after a wrong clock",
                     List.of(describe(newest), describe(ahead.get())));
         }
-        if (!newest.manifest().verified()
-                && snapshots.stream().anyMatch(any -> any.manifest().verified())) {
-            throw ambiguous("the newest snapshot is not verified, and the verified ones lack its writes");
-        }
-        return newest;
     }
 
-    private static boolean isOf(Snapshot snapshot, List<String> cluster) {
+    static boolean isOf(Snapshot snapshot, List<String> cluster) {
         String uid = snapshot.manifest().clusterUid();
         return cluster.contains(snapshot.manifest().clusterId()) || (uid != null && cluster.contains(uid));
     }

@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.internal.continuous.replay;
+package io.operatorlib.etcd.internal.continuous.choice;
 
 import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
@@ -7,7 +7,6 @@ import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
-import io.operatorlib.etcd.internal.snapshot.SnapshotChoice;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.time.Instant;
@@ -18,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,17 +28,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
  */
-record PointChoice(StoredChanges stored, List<String> own, SegmentSource source) {
-    /**
-     * @param time at which the cluster had that revision; null if it is not known yet
-     * @param small the keys of the segments to read ahead
-     */
-    record Point(
-            Chain chain,
-            Snapshot base,
-            long revision,
-            @Nullable Instant time,
-            List<String> small) {}
+record PointChoice(StoredChanges stored, List<String> own, BiConsumer<Segment, Consumer<LogEntry>> reader) {
+
+    PointChoice {
+        stored.requireComplete();
+    }
 
     /** @param named whether the user has named a snapshot, and with it the etcd cluster */
     Point chooseLatest(boolean named) {
@@ -50,7 +45,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
                     "the cluster was set back to earlier data, and no snapshot follows that. For a state from before, set the field snapshot, such as "
                             + Catalog.name(last.key()));
         }
-        var newest = SnapshotChoice.of(candidates, own).orElseThrow();
+        var newest = SnapshotChoice.ofLatest(candidates, own).orElseThrow();
         var chain = chains.stream()
                 .filter(any -> stored.snapshotsOf(any).anyMatch(newest::equals))
                 .findFirst()
@@ -170,7 +165,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
     private long readRevision(Segment segment, Instant time) {
         var revision = new AtomicLong(segment.last());
         if (segment.until().isAfter(time) && segment.after() < segment.last()) {
-            source.read(segment, entry -> {
+            reader.accept(segment, entry -> {
                 if (entry instanceof LogEntry.Change change && change.seenAt().isAfter(time)) {
                     revision.accumulateAndGet(change.event().getKv().getModRevision() - 1, Math::min);
                 }
@@ -184,6 +179,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
         var base = stored.snapshotsOf(chain)
                 .filter(any -> any.manifest().revision() <= revision)
                 .max(Comparator.comparing((Snapshot any) -> any.manifest().verified())
+                        .thenComparing(any -> !any.manifest().isContradicted())
                         .thenComparing(
                                 any -> time == null || !any.manifest().time().isAfter(time))
                         .thenComparing(any -> any.manifest().time()))
@@ -220,8 +216,7 @@ record PointChoice(StoredChanges stored, List<String> own, SegmentSource source)
     }
 
     private boolean isOwn(Snapshot snapshot) {
-        String uid = snapshot.manifest().clusterUid();
-        return own.contains(snapshot.manifest().clusterId()) || (uid != null && own.contains(uid));
+        return SnapshotChoice.isOf(snapshot, own);
     }
 
     /** Names the revisions without times that may be those of this time. */

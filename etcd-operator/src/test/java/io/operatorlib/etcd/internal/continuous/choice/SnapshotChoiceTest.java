@@ -1,8 +1,11 @@
-package io.operatorlib.etcd.internal.snapshot;
+package io.operatorlib.etcd.internal.continuous.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.Manifest;
+import io.operatorlib.etcd.internal.snapshot.Revisions;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import java.time.Duration;
 import java.time.Instant;

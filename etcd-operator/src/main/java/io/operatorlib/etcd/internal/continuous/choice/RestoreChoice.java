@@ -1,0 +1,170 @@
+package io.operatorlib.etcd.internal.continuous.choice;
+
+import io.operatorlib.etcd.internal.continuous.choice.StateRequest.Relative;
+import io.operatorlib.etcd.internal.continuous.log.LogEntry;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The function from the listing of a store and a request to the state that is restored. An EtcdRestore, {@code restoreFrom}, the
+ * condition {@code UsedForRebuild} and the preview of the kubectl plugin all ask it.
+ *
+ * <p><b>Guarantees.</b> A request that names its state gets that state or is refused; {@link LatestChoice} has the one exception. A
+ * request that names none gets the newest snapshot, with a warning if that leaves out stored changes.
+ */
+public final class RestoreChoice {
+
+    /** Snapshots need only the permission to list their own folder. */
+    private static final String DENIED =
+            "these credentials may not list the changes of a continuous backup, so none were replayed";
+
+    private final StoredChanges stored;
+    private final StateRequest request;
+    private final BiConsumer<Segment, Consumer<LogEntry>> reader;
+
+    private RestoreChoice(StoredChanges stored, StateRequest request, BiConsumer<Segment, Consumer<LogEntry>> reader) {
+        this.stored = stored;
+        this.request = request;
+        this.reader = reader;
+    }
+
+    /**
+     * Chooses the state.
+     *
+     * @param reader gives the entries of the one segment in which a requested time lies
+     * @return empty if the store has no snapshot, or not the named one
+     * @throws SnapshotException the refusal, with what to ask for instead
+     */
+    public static Optional<Choice> of(
+            StoredChanges stored, StateRequest request, BiConsumer<Segment, Consumer<LogEntry>> reader) {
+        return new RestoreChoice(stored, request, reader).choose();
+    }
+
+    private Optional<Choice> choose() {
+        var snapshots = stored.listing().snapshots();
+        if (request.snapshot().isPresent()) {
+            return snapshots.stream()
+                    .filter(any ->
+                            Catalog.name(any.key()).equals(request.snapshot().get()))
+                    .findFirst()
+                    .map(this::chooseFrom);
+        }
+        if (snapshots.isEmpty()) {
+            refuseEmptyStartBesideChanges();
+            return SnapshotChoice.of(stored.listing(), request.own()).map(Choice::of); // refuses unreadable ones
+        }
+        if (!(request.state() instanceof Relative state)) {
+            return Optional.of(Choice.of(findInAnyBackup()));
+        }
+        return Optional.of(
+                switch (state) {
+                    case UNNAMED -> chooseUnnamed();
+                    case NEWEST_SNAPSHOT -> chooseNewest(stored.listing());
+                    case LATEST -> new LatestChoice(stored, request).choose();
+                    case LATEST_OR_EMPTY -> chooseForRebuild();
+                });
+    }
+
+    private Choice chooseFrom(Snapshot named) {
+        if (request.state() == Relative.LATEST) {
+            return Choice.of(
+                    new PointChoice(stored.after(named), request.own(), reader).chooseLatest(/* named= */ true));
+        }
+        return request.state() instanceof Relative ? Choice.of(named) : Choice.of(findTarget(stored.after(named)));
+    }
+
+    private void refuseEmptyStartBesideChanges() {
+        if (request.state() == Relative.LATEST_OR_EMPTY
+                && !stored.segments().isEmpty()
+                && stored.listing().unreadable().isEmpty()) {
+            throw new SnapshotException(
+                    Reason.SnapshotMissing,
+                    "the store has changes of " + stored.cluster() + " up to revision " + findLastChange()
+                            + ", but no snapshot from which to replay them. Put the snapshots back. To start without data, move the folder "
+                            + Catalog.locateChanges(stored.cluster()) + " away");
+        }
+    }
+
+    private long findLastChange() {
+        return stored.segments().stream()
+                .max(Comparator.comparing(Segment::until).thenComparing(Segment::last))
+                .orElseThrow()
+                .last();
+    }
+
+    /** The named backup comes first, because the restore has its keys. */
+    private Point findInAnyBackup() {
+        try {
+            return findTarget(request.owner().map(stored::ofOwner).orElse(stored));
+        } catch (SnapshotException e) {
+            if (e.reason() != Reason.TargetUnavailable || request.owner().isEmpty()) {
+                throw e;
+            }
+            return findTarget(stored);
+        }
+    }
+
+    private Point findTarget(StoredChanges among) {
+        var points = new PointChoice(among, request.own(), reader);
+        return request.state() instanceof StateRequest.AtTime at
+                ? points.choose(at.time())
+                : points.choose(((StateRequest.AtRevision) request.state()).revision());
+    }
+
+    /** Without later changes nothing is replayed, so the volume needs no room for a second snapshot. */
+    private Choice chooseForRebuild() {
+        var candidates = findCandidates();
+        var relevant = findRelevantChanges(candidates);
+        if (relevant.mayContinue(candidates.snapshots().get(0))) {
+            return new LatestChoice(stored, request).choose();
+        }
+        var choice =
+                Choice.of(SnapshotChoice.ofLatest(candidates, request.own()).orElseThrow());
+        return relevant.denied().isEmpty() ? choice : choice.withWarning(DENIED);
+    }
+
+    /** A backup without a schedule has one snapshot, so its name stands for that state, whatever others have stored later. */
+    private StoredChanges findRelevantChanges(Catalog.Listing candidates) {
+        return request.owner().isEmpty() || request.scheduled() ? stored : stored.limitTo(candidates);
+    }
+
+    private Catalog.Listing findCandidates() {
+        return request.owner()
+                .map(owner -> SnapshotChoice.limitTo(owner, stored.listing()))
+                .orElse(stored.listing());
+    }
+
+    private Choice chooseNewest(Catalog.Listing candidates) {
+        return Choice.of(SnapshotChoice.of(candidates, request.own()).orElseThrow());
+    }
+
+    private Choice chooseUnnamed() {
+        var candidates = findCandidates();
+        var newest = candidates.snapshots().get(0);
+        var own = stored.limitTo(candidates);
+        if (own.denied().isEmpty() && own.mayContinue(newest)) {
+            throw new SnapshotException(
+                    Reason.SnapshotAmbiguous,
+                    "the store has changes of a continuous backup, and the field to is missing or null."
+                            + " Set to: {latest: true}, a time or a revision. For the newest snapshot without later changes,"
+                            + " set snapshot: " + Catalog.name(newest.key()));
+        }
+        var choice = chooseNewest(candidates);
+        var relevant = findRelevantChanges(candidates);
+        if (relevant.mayContinue(newest)) {
+            long last = findLastChange();
+            return choice.withWarning(
+                    "the changes of another, continuous backup were not replayed without to: {latest: true}."
+                            + " They end at revision " + last + "; to get them, restore again with to: {revision: "
+                            + last + "}");
+        }
+        return relevant.denied().isEmpty() ? choice : choice.withWarning(DENIED);
+    }
+}

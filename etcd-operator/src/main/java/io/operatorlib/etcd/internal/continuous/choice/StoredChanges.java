@@ -1,0 +1,133 @@
+package io.operatorlib.etcd.internal.continuous.choice;
+
+import com.google.common.collect.Maps;
+import io.operatorlib.etcd.internal.continuous.log.Histories;
+import io.operatorlib.etcd.internal.continuous.log.Period;
+import io.operatorlib.etcd.internal.continuous.log.Periods;
+import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
+import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The snapshots and the segments of one cluster in a store, as they were listed.
+ *
+ * @param large the segments that are not read ahead, but streamed
+ * @param breaks by the folders in which they are noted
+ * @param denied the folders of changes that the credentials may not list, each with the store's answer
+ */
+public record StoredChanges(
+        String cluster,
+        Catalog.Listing listing,
+        List<Segment> segments,
+        Set<Segment> large,
+        Map<String, Set<Histories.Break>> breaks,
+        Map<String, SnapshotException> denied) {
+
+    /** An uploader stores a segment each minute. One that was active so shortly before a snapshot may be about to store the next. */
+    private static final Duration ACTIVE = Duration.ofMinutes(10);
+
+    /** The folders of the backups that have a snapshot in a listing. */
+    public static Set<String> locateFolders(String cluster, Catalog.Listing listing) {
+        return listing.snapshots().stream()
+                .flatMap(snapshot -> Stream.ofNullable(snapshot.manifest().owner()))
+                .map(owner -> Catalog.locateChanges(cluster, owner))
+                .collect(Collectors.toSet());
+    }
+
+    /** Only these snapshots, and the changes of the backups that took them. */
+    StoredChanges limitTo(Catalog.Listing snapshots) {
+        var folders = locateFolders(cluster, snapshots);
+        return new StoredChanges(
+                cluster,
+                snapshots,
+                segments.stream().filter(any -> folders.contains(any.folder())).toList(),
+                large,
+                Maps.filterKeys(breaks, folders::contains),
+                Maps.filterKeys(denied, folders::contains));
+    }
+
+    /** What one backup has stored. */
+    public StoredChanges ofOwner(String owner) {
+        return limitTo(listing.filter(any -> owner.equals(any.manifest().owner())));
+    }
+
+    /** The same changes, to be replayed from this snapshot. */
+    StoredChanges after(Snapshot snapshot) {
+        return new StoredChanges(
+                cluster, new Catalog.Listing(List.of(snapshot), List.of(), List.of()), segments, large, breaks, denied);
+    }
+
+    StoredChanges withoutClusters(Set<String> ids) {
+        return new StoredChanges(
+                cluster,
+                listing.filter(any -> !ids.contains(any.manifest().clusterId())),
+                segments.stream().filter(any -> !ids.contains(any.clusterId())).toList(),
+                large,
+                breaks,
+                denied);
+    }
+
+    Histories histories() {
+        return breaks.isEmpty()
+                ? Histories.UNBROKEN
+                : new Histories(breaks.values().stream().flatMap(Set::stream).collect(Collectors.toSet()));
+    }
+
+    /** Tells whether a snapshot may lack stored changes. */
+    public boolean mayContinue(Snapshot snapshot) {
+        var manifest = snapshot.manifest();
+        var active = manifest.time().minus(ACTIVE);
+        return segments.stream()
+                .anyMatch(any -> any.until().isAfter(active)
+                        || (any.clusterId().equals(manifest.clusterId()) && any.last() > manifest.revision()));
+    }
+
+    /** Fails if some changes could not be listed. */
+    void requireComplete() {
+        if (!denied.isEmpty()) {
+            throw denied.values().iterator().next();
+        }
+    }
+
+    /** The keys of the small segments that follow a revision in a chain, in their order. */
+    List<String> findSmall(Chain chain, long revision) {
+        return chain.segments().stream()
+                .filter(any -> any.last() >= revision && !large.contains(any))
+                .map(Segment::key)
+                .toList();
+    }
+
+    public List<Period> periods() {
+        return Periods.of(bases(), segments, histories());
+    }
+
+    List<Chain> chains() {
+        return Periods.findChains(bases(), segments, histories());
+    }
+
+    private List<Periods.Base> bases() {
+        return listing.snapshots().stream()
+                .map(any -> new Periods.Base(historyOf(any), any.manifest().revision()))
+                .toList();
+    }
+
+    Histories.History historyOf(Snapshot snapshot) {
+        return histories()
+                .at(snapshot.manifest().clusterId(), snapshot.manifest().time());
+    }
+
+    /** The snapshots of a chain, the newest first. */
+    Stream<Snapshot> snapshotsOf(Chain chain) {
+        return listing.snapshots().stream()
+                .filter(any -> chain.contains(any.manifest().revision())
+                        && historyOf(any).equals(chain.history()));
+    }
+}

@@ -10,6 +10,7 @@ import static io.operatorlib.enginetests.plans.Workshop.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerPort;
@@ -17,6 +18,7 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
@@ -27,6 +29,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
+import io.operatorlib.Rollout;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
@@ -354,5 +357,21 @@ interface FieldCases {
         }
         assertThat(shop().said("a", "Reconciled")).startsWith("True");
         assertThat(shop().writes("statefulsets/a")).isEqualTo(1);
+    }
+
+    @Test
+    default void aRolloutKeepsTheStoredSpellingOfAQuantityUntilTheAmountChanges() {
+        shop().start(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
+            var limits = new V1ResourceRequirements().putLimitsItem("memory", Quantity.fromString(text(seen)));
+            var container = new V1Container().name("app").image("app").resources(limits);
+            return Plan.of(Status.of("")).apply(Rollout.of(seen, Workshop.deployment(seen, container)));
+        }));
+
+        for (String memory : List.of("1536Mi", "1.5Gi")) {
+            shop().declare("a", memory);
+            assertThat(shop().get(Workshop.DEPLOYMENTS, "a").toString()).contains("\"memory\":\"1536Mi\"");
+        }
+        shop().declare("a", "2.5Gi");
+        assertThat(shop().get(Workshop.DEPLOYMENTS, "a").toString()).contains("\"memory\":\"2684354560\"");
     }
 }

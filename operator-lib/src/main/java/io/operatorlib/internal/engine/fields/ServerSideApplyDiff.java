@@ -24,12 +24,6 @@ public final class ServerSideApplyDiff {
 
     private static final Set<String> UNMANAGED_META = Set.of("name", "namespace");
 
-    /** Members of built-in kinds with quantities, which the server normalizes: {@code 1000m} becomes {@code 1}. */
-    private static final Set<String> QUANTITY_MAPS =
-            Set.of("limits", "requests", "capacity", "hard", "allocatable", "overhead");
-
-    private static final Set<String> QUANTITIES = Set.of("emptyDir.sizeLimit", "resourceFieldRef.divisor");
-
     /** What the server adds inside atomic values of built-in kinds, by the names of the parent and of the member. */
     private static final JsonObject DEFAULTS = Json.parse("""
             {"fieldRef": {"apiVersion": "v1"},
@@ -77,7 +71,7 @@ public final class ServerSideApplyDiff {
         }
 
         boolean quantity() {
-            return builtIn && (QUANTITY_MAPS.contains(parent) || QUANTITIES.contains(parent + "." + name));
+            return builtIn && LiveQuantities.isQuantity(parent, name);
         }
     }
 

@@ -7,6 +7,7 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.FieldTakeover;
 import io.operatorlib.internal.engine.fields.LiveOrder;
+import io.operatorlib.internal.engine.fields.LiveQuantities;
 import io.operatorlib.internal.engine.fields.RenumberedPorts;
 import io.operatorlib.internal.engine.fields.ReplacedValues;
 import io.operatorlib.internal.engine.fields.ServerSideApplyDiff;
@@ -28,7 +29,8 @@ import org.slf4j.Logger;
 /**
  * Carries out a server-side apply, unless it would change nothing.
  *
- * <p><b>Flow.</b> For an object that exists: keep the {@link LiveOrder} → compare → check its {@link Owners} → hold back an object that is {@linkplain
+ * <p><b>Flow.</b> For an object that exists: keep the {@link LiveOrder} and the {@link LiveQuantities} →
+ * compare → check its {@link Owners} → hold back an object that is {@linkplain
  * UnstableObjects another one in each plan} → {@linkplain AdoptedFields adopt the fields} of a replaced program →
  * {@linkplain FieldTakeover take over the fields} that the apply must remove →
  * {@linkplain ReplacedValues replace} what it cannot → apply → take over from {@linkplain FieldManagers former field managers}.
@@ -95,6 +97,7 @@ final class Applier {
         owners.record(desired, live, resource);
         if (BuiltInKinds.known(desired.target().kind()).isPresent()) {
             LiveOrder.keep(desired.json(), live);
+            LiveQuantities.keep(desired.json(), live);
         }
     }
 

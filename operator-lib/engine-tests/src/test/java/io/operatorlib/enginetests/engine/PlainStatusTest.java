@@ -173,6 +173,31 @@ class PlainStatusTest {
                 () -> Json.text(condition(0), "status").equals("True"));
     }
 
+    @Test
+    void aWaitingPlanRewritesReadyOnlyIfMoreThanItsTimesChange() {
+        start(OPEN, true, seen -> {
+            var ready = Map.of(
+                    "type",
+                    "Ready",
+                    "status",
+                    "True",
+                    "lastUpdateTime",
+                    seen.now().toString(),
+                    "partitions",
+                    String.valueOf(seen.spec().partitions()));
+            return Plan.of(new TopicStatus(1, List.of(ready))).waitUntil(false, "the backup has ended");
+        });
+        var first = condition(0);
+        assertThat(Json.text(first, "status")).isEqualTo("Unknown");
+        sim.pass(MINUTE.multipliedBy(5));
+        assertThat(condition(0)).isEqualTo(first);
+
+        cluster.edit(TOPIC, "a", spec -> new TopicSpec(2));
+        sim.pass(MINUTE);
+        assertThat(Json.text(condition(0), "partitions")).isEqualTo("2");
+        assertThat(condition(0).get("lastUpdateTime")).isNotEqualTo(first.get("lastUpdateTime"));
+    }
+
     // region error-status
     static Plan<TopicStatus> reconcile(Observed<TopicSpec, TopicStatus> seen) {
         var condition = seen.lastOutcome() instanceof Outcome.Failed failed

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.status;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.Condition;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.fields.StatusOwners;
@@ -11,6 +12,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class PlainStatus {
     private static final String CONDITIONS = "conditions";
     private static final String TRANSITION = "lastTransitionTime";
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\S+");
 
     private final JsonObject stored;
     private final JsonObject next;
@@ -64,7 +67,19 @@ final class PlainStatus {
                             ready,
                             TRANSITION,
                             StatusDocument.findTransition(stored, ready).orElse(now));
+                    // the reconciler never finds its own condition stored, so each plan may renew a lastUpdateTime
+                    StatusDocument.condition(stored, Condition.READY)
+                            .filter(former -> Json.equal(withoutTimes(former), withoutTimes(ready)))
+                            .ifPresent(former -> ready.asMap().putAll(former.asMap()));
                 });
+    }
+
+    private static JsonObject withoutTimes(JsonObject condition) {
+        JsonObject rest = condition.deepCopy();
+        rest.entrySet()
+                .removeIf(field -> field.getValue() instanceof JsonPrimitive value
+                        && TIME.matcher(value.getAsString()).matches());
+        return rest;
     }
 
     private static void replace(JsonObject condition, String field, String value) {

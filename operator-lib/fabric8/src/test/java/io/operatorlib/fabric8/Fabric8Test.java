@@ -34,8 +34,10 @@ import io.operatorlib.internal.json.UnreadValues;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullUnmarked;
@@ -215,6 +217,21 @@ class Fabric8Test {
                     () -> cluster.get(BROKERS + "/b").isEmpty());
             sim.quiet(SOON);
         }
+    }
+
+    @Test
+    void base64MayHaveLineBreaksButNoOtherIllegalCharacter() {
+        byte[] key = new byte[200];
+        new Random(1).nextBytes(key);
+        var secret = new SecretBuilder().withNewMetadata().withName("a").endMetadata();
+
+        secret.addToData("keystore", Base64.getMimeEncoder().encodeToString(key) + "\n");
+        assertThat(((V1Secret) Fabric8.object(secret.build())).getData()).containsEntry("keystore", key);
+
+        secret.addToData("password", "not encoded");
+        assertThatThrownBy(() -> Fabric8.object(secret.build()))
+                .hasMessageContaining("password")
+                .hasMessageNotContaining("not encoded");
     }
 
     // region watch

@@ -15,6 +15,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,6 +49,26 @@ final class Adapters {
             @Override
             public void write(JsonWriter out, T value) throws IOException {
                 out.value(write.apply(value));
+            }
+        }.nullSafe();
+    }
+
+    /** An adapter for bytes that skips line breaks, as the API server does. Java's MIME decoder would skip every illegal character. */
+    static TypeAdapter<byte[]> base64() {
+        return new TypeAdapter<byte[]>() {
+            @Override
+            public byte[] read(JsonReader in) throws IOException {
+                String text = in.nextString();
+                try {
+                    return Base64.getDecoder().decode(text.replace("\r", "").replace("\n", ""));
+                } catch (IllegalArgumentException e) {
+                    throw new CodecException(in.getPreviousPath(), String.valueOf(e.getMessage()), e);
+                }
+            }
+
+            @Override
+            public void write(JsonWriter out, byte[] value) throws IOException {
+                out.value(Base64.getEncoder().encodeToString(value));
             }
         }.nullSafe();
     }

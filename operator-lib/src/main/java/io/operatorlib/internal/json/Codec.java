@@ -24,7 +24,6 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,9 +90,7 @@ public final class Codec {
                 .setFieldNamingStrategy(new BeanNaming())
                 .setExclusionStrategies(new BeanNaming())
                 .setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE)
-                .registerTypeAdapter(
-                        byte[].class,
-                        Adapters.<byte[]>text(Base64.getDecoder()::decode, Base64.getEncoder()::encodeToString))
+                .registerTypeAdapter(byte[].class, Adapters.base64())
                 .registerTypeAdapter(OffsetDateTime.class, Adapters.text(Times::parse, Adapters::micros))
                 .registerTypeAdapter(
                         Instant.class,

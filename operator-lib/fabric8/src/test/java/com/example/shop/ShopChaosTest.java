@@ -6,6 +6,7 @@ import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.ChaosTest;
 import io.operatorlib.testing.cluster.SimulatedStorage;
+import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import testsupport.Slow;
 
 @Slow
@@ -16,7 +17,10 @@ class ShopChaosTest {
         var billing = new Accounts();
 
         chaos.play(ChaosScenario.ofOperator("shop", () -> ShopOperator.operator(billing))
-                .setup((sim, cluster, choice) -> SimulatedStorage.addTo(cluster))
+                .setup((sim, cluster, choice) -> {
+                    SimulatedStorage.addTo(cluster);
+                    SimulatedWorkloads.addTo(cluster);
+                })
                 .given(SHOP, "a", new Shop.Spec("USD"))
                 .edit("another currency", SHOP, "a", spec -> new Shop.Spec("EUR"))
                 .eventually(

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -16,9 +17,16 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ConfigurationService;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
+import io.operatorlib.Observed;
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.fabric8.Fabric8;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +35,10 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testsupport.Checkout;
+import testsupport.ChildProcess;
+import testsupport.Command;
 import testsupport.Programs;
 
 /**
@@ -35,6 +47,7 @@ import testsupport.Programs;
  */
 class ShopMigrationIT {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
+    private static final String HAND_BACK = "tools/hand-back";
     private static final PatchContext MERGE = new PatchContext.Builder()
             .withPatchType(PatchType.JSON_MERGE)
             .withFieldManager("user")
@@ -45,6 +58,9 @@ class ShopMigrationIT {
     private KubernetesClient user;
     private Operator josdk;
     private RunningOperator port;
+
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void startServer() throws Exception {
@@ -66,11 +82,10 @@ class ShopMigrationIT {
         }
     }
 
-    @Test
-    void thePortTakesOverTheLeaseAndTheChildrenAndHandsThemBack() throws Exception {
+    private Resource<CustomResourceDefinition> installCrdAndShop() throws InterruptedException {
         Resource<CustomResourceDefinition> crd =
                 user.apiextensions().v1().customResourceDefinitions().load(Shop.class.getResource("/crd.yaml"));
-        var published = crd.create().getSpec();
+        crd.create();
         await(
                 "Shops are served",
                 () -> crd.get().getStatus().getConditions().stream()
@@ -80,6 +95,13 @@ class ShopMigrationIT {
                 .inNamespace("default")
                 .load(Shop.class.getResource("/shop.yaml"))
                 .create();
+        return crd;
+    }
+
+    @Test
+    void thePortTakesOverTheLeaseAndTheChildrenAndHandsThemBack() throws Exception {
+        Resource<CustomResourceDefinition> crd = installCrdAndShop();
+        var published = crd.get().getSpec();
         startJosdk();
         awaitStatus("USD");
         List<Object> before = describeChildren();
@@ -98,8 +120,9 @@ class ShopMigrationIT {
         awaitStatus("EUR");
         assertThat(describeChildren()).isEqualTo(before);
 
-        // the sample applies without force, so the port's fields have to be released
-        children().forEach(child -> user.resource(child).patch(PatchContext.of(PatchType.JSON), releaseFields(child)));
+        // the sample applies without force, and by now shares each field with the port
+        handBack("shop-operator fabric8 deployments,configmaps,persistentvolumeclaims")
+                .successful();
         edit("CHF");
 
         before = describeChildren();
@@ -110,13 +133,80 @@ class ShopMigrationIT {
         assertThat(billing.owners).containsExactly(Accounts.CLOSED);
     }
 
-    private static String releaseFields(HasMetadata child) {
-        int entry = managers(child)
-                .indexOf(managers(child).stream()
-                        .filter(name -> name.startsWith("shop-operator"))
-                        .findFirst()
-                        .orElseThrow());
-        return "[{\"op\": \"remove\", \"path\": \"/metadata/managedFields/" + entry + "\"}]";
+    @Test
+    void aStatefulSetKeepsItsTemplateBothWaysAndThenLosesAVariable() throws Exception {
+        installCrdAndShop();
+        startJosdkWithDatabase();
+        awaitStatus("USD");
+        String template = printTemplate();
+        assertThat(template).contains("1536Mi", "SALES_TAX");
+        josdk.stop();
+
+        port = ShopPlanTest.portWith(ShopMigrationIT::planWithDatabase).start(OperatorEnvironment.of(server.api()));
+        await(
+                "the port has the database and the status",
+                () -> isAppliedByPort(database()) && !managers(shop().get()).contains("shopreconciler"));
+        assertThat(printTemplate()).isEqualTo(template);
+        assertThat(port.stop(DEADLINE)).isTrue();
+
+        assertThat(handBack("misspelled shopreconciler statefulsets").expect(1)).contains("nothing to hand back");
+        handBack("shop-operator shopreconciler statefulsets --namespace kube-system")
+                .expect(1);
+        handBack("shop-operator shopreconciler statefulsets --selector app=other")
+                .expect(1);
+        handBack("shop-operator statefulsets").expect(2);
+        for (String line : Files.readAllLines(Checkout.file("docs/getting-started/migrate-from-josdk.md"))) {
+            if (line.startsWith(HAND_BACK)) {
+                handBack(line.substring(HAND_BACK.length()).strip()).successful();
+            }
+        }
+        assertThat(shop().get().getMetadata().getManagedFields())
+                .filteredOn(entry -> "status".equals(entry.getSubresource()))
+                .extracting(entry -> entry.getManager() + " " + entry.getOperation())
+                .containsExactly("shopreconciler Apply");
+        startJosdkWithDatabase();
+        await("JOSDK has applied the database", () -> !isAppliedByPort(database()));
+        assertThat(printTemplate()).isEqualTo(template);
+
+        edit("EUR");
+        assertThat(printTemplate()).doesNotContain("SALES_TAX");
+        shop().delete();
+        shop().waitUntilCondition(Objects::isNull, 1, MINUTES);
+    }
+
+    private static Plan<Shop.Status> planWithDatabase(Observed<Shop.Spec, Shop.Status> seen) {
+        Shop shop = Fabric8.model(seen.resource(), Shop.class);
+        return ShopOperator.reconcile(seen).apply(Fabric8.child(seen, DatabaseReconciler.database(shop)));
+    }
+
+    private ChildProcess handBack(String arguments) throws IOException {
+        Programs.onPath("jq");
+        return Command.of(Checkout.file(HAND_BACK))
+                .with((Object[]) arguments.split(" ", -1))
+                .env("KUBECONFIG", Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig()))
+                .env("KUBECACHEDIR", folder)
+                .env("PATH", Programs.kubectl().getParent() + File.pathSeparator + System.getenv("PATH"))
+                .run(DEADLINE);
+    }
+
+    private static boolean isAppliedByPort(HasMetadata child) {
+        return child.getMetadata().getAnnotations().containsKey("child.operatorlib.io/shops.example.com");
+    }
+
+    private StatefulSet database() {
+        return user.apps().statefulSets().inNamespace("default").withName("a").get();
+    }
+
+    /** A StatefulSet's revision is a hash of this text. fabric8's {@code equals} ignores the spelling of a quantity. */
+    private String printTemplate() {
+        return user.getKubernetesSerialization().asJson(database().getSpec().getTemplate());
+    }
+
+    private void startJosdkWithDatabase() {
+        josdk = new Operator(ConfigurationService.newOverriddenConfigurationService(
+                settings -> settings.withKubernetesClient(connect())));
+        josdk.register(new DatabaseReconciler(billing));
+        josdk.start();
     }
 
     private void takeOver(Runnable afterStop) throws InterruptedException {
@@ -130,7 +220,7 @@ class ShopMigrationIT {
         await(
                 "the port has the children",
                 () -> children().stream().noneMatch(child -> managers(child).contains("fabric8"))
-                        && deployment().getMetadata().getAnnotations().containsKey("operatorlib.io/revision"));
+                        && isAppliedByPort(deployment()));
         assertThat(leader()).isNotEmpty().isNotEqualTo("josdk");
     }
 

@@ -12,7 +12,6 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
-import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.fabric8.Fabric8;
 import io.operatorlib.leader.LeaderElection;
@@ -40,7 +39,7 @@ final class ShopOperator {
                 .and(openAccount(seen))
                 .apply(Fabric8.child(seen, ShopReconciler.claim(shop)))
                 .apply(Fabric8.child(seen, ShopReconciler.configuration(shop)))
-                .apply(Rollout.of(seen, Fabric8.child(seen, server)));
+                .apply(Fabric8.child(seen, server));
     }
     // endregion
 

@@ -69,7 +69,8 @@ abstract class OperatorParts {
                         ? crd
                         : new CrdInternals(crd)
                                 .withUse(
-                                        computesStatus(KindRef.of(crd.kind())),
+                                        rules().dropsComputedStatus() && computesStatus(KindRef.of(crd.kind())),
+                                        findCheckedNamespaces(KindRef.of(crd.kind())),
                                         findConversionTo(crd.kind()).filter(any -> policy() == CrdPolicy.APPLY)))
                 .toList();
     }
@@ -84,6 +85,18 @@ abstract class OperatorParts {
                 && options().stream()
                         .noneMatch(each ->
                                 each.kind().equals(kind) && each.flags().contains(EngineSettings.Flag.PLAIN_STATUS));
+    }
+
+    /** Where a resource that does not convert stops a promotion. With {@link #namespaceLabels}, a controller still lists all namespaces. */
+    private List<String> findCheckedNamespaces(KindRef hub) {
+        List<String> all = List.of("");
+        if (rules().checksUnwatchedResources()) {
+            return all;
+        }
+        if (controllers().stream().noneMatch(each -> KindRef.of(each.kind()).equals(hub))) {
+            return List.of();
+        }
+        return hub.namespaced() && !namespaces().isEmpty() ? namespaces() : all;
     }
 
     private Optional<UnaryOperator<String>> findConversionTo(Kind<?, ?> hub) {

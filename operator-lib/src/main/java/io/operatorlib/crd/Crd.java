@@ -467,8 +467,10 @@ public final class Crd {
     }
 
     /** This CRD with what only its operator knows. The manifest is the same. */
-    Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
-        Crd used = with(settings.withComputedStatus(computedStatus).withToHub(toHub));
+    Crd withUse(boolean computedStatus, List<String> checkedNamespaces, Optional<UnaryOperator<String>> toHub) {
+        Crd used = with(settings.withComputedStatus(computedStatus)
+                .withCheckedNamespaces(checkedNamespaces)
+                .withToHub(toHub));
         used.tree = sharedTree();
         return used;
     }

@@ -28,8 +28,8 @@ public record CrdInternals(Crd crd) {
     }
 
     /** The CRD with what only its operator knows: see {@link CrdSettings}. */
-    public Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
-        return crd.withUse(computedStatus, toHub);
+    public Crd withUse(boolean computedStatus, List<String> checkedNamespaces, Optional<UnaryOperator<String>> toHub) {
+        return crd.withUse(computedStatus, checkedNamespaces, toHub);
     }
 
     public boolean hasComputedStatus() {
@@ -41,8 +41,9 @@ public record CrdInternals(Crd crd) {
         return AcceptedNarrowing.in(crd.manifest());
     }
 
-    /** Tells whether the operator converts each resource before it changes the storage version. */
+    /** Tells whether the operator converts resources before it changes the storage version. */
     public boolean checksPromotion() {
-        return crd.settings().toHub().isPresent();
+        return crd.settings().toHub().isPresent()
+                && !crd.settings().checkedNamespaces().isEmpty();
     }
 }

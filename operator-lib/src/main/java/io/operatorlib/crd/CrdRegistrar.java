@@ -24,7 +24,7 @@ import org.slf4j.Logger;
  *    ├─── of a newer release ──▶ serves our version? ── yes ────────┼─▶ wait for Established
  *    ├─── safe or risky changes ─────────▶ apply to what was read ──┘
  *    ├─── breaking changes, or a foreign CRD without a schema ─▶ refuse, with the reason
- *    ├─── a new hub in which a resource cannot be read ────────▶ refuse, with its name
+ *    ├─── an operator's new hub cannot show a resource ────────▶ refuse, with its name
  *    └─── may not be read or written, or the policy is to check ─▶ is our version served? ── yes ──▶ done
  * </pre>
  *

@@ -27,7 +27,10 @@ abstract class CrdSettings {
     /** The operator's own conversion of an object in JSON to the hub; empty unless the operator applies the CRD. */
     abstract Optional<UnaryOperator<String>> toHub();
 
-    /** Whether a controller of the operator computes the whole status anew. */
+    /** The namespaces that the {@link PromotionCheck} reads; one empty name for all. A CRD without an operator has none. */
+    abstract List<String> checkedNamespaces();
+
+    /** Whether a controller of the operator computes the whole status anew, and its rules let a hub drop fields of such a status. */
     @Value.Default
     boolean computedStatus() {
         return false;

@@ -6,7 +6,6 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.CrdManifest;
-import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,14 +20,12 @@ import org.slf4j.Logger;
  * <p><b>Flow.</b> The new hub is usually not served yet, so the operator's own conversion is called directly. The webhook of another
  * program is asked through the API server, if the installed CRD has that webhook and serves the version.
  *
- * <p><b>Limits.</b> Nothing is checked if the operator may not list all resources. A resource that is written during the check may be missed.
+ * <p><b>Limits.</b> Only the {@link CrdSettings#checkedNamespaces} are read, and nothing is checked if the operator may not list them all.
+ * A resource that is written during the check may be missed.
  */
 record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
     /** Enough to see what they have in common. */
     private static final int MAX_NAMED = 10;
-
-    /** As in the storage migration: a webhook may get a whole page in one request. */
-    private static final int PAGE = 100;
 
     private static final Logger LOG = Loggers.get(PromotionCheck.class);
 
@@ -95,16 +92,8 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
     }
 
     private void list(String version, Consumer<JsonObject> each) {
-        var first = ApiRequest.of(
-                        ApiRequest.Method.GET,
-                        "/apis/" + crd.kind().group() + "/" + version + "/"
-                                + crd.kind().plural())
-                .with("limit", String.valueOf(PAGE));
-        String next = "";
-        do {
-            JsonObject page = client.send(next.isEmpty() ? first : first.with("continue", next));
-            Json.objects(page, "items").forEach(each);
-            next = Json.text(page, "metadata", "continue");
-        } while (!next.isEmpty());
+        for (String namespace : crd.settings().checkedNamespaces()) {
+            new ResourcePages(client, crd, version, namespace).forEach(each);
+        }
     }
 }

@@ -11,7 +11,6 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.PacedRequests;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.CrdManifest;
-import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -52,9 +51,6 @@ import org.slf4j.Logger;
  * @hidden
  */
 public final class StorageMigration {
-    /** The annotation is written once per page: often enough that little is repeated, rarely enough to be cheap. */
-    private static final int PAGE = 100;
-
     /** The time that several API servers may need until each uses the storage version of a changed CRD. */
     private static final Duration PROPAGATION_DELAY = Duration.ofSeconds(5);
 
@@ -181,9 +177,12 @@ public final class StorageMigration {
     private Optional<MigrationProgress> rewritePages(Crd crd, RewriteCheck check, MigrationProgress from, Tally tally)
             throws InterruptedException {
         var key = new ResourceKey("", crd.name());
+        // Objects that are created meanwhile have the new version, so the pages need not be of one moment.
+        var pages = new ResourcePages(client, crd, crd.kind().version(), "");
         var progress = from;
         while (progress.isValidFor(recordProgress(key, progress.text()))) {
-            JsonObject page = page(crd, progress.next());
+            String token = progress.next();
+            JsonObject page = requests.send(() -> pages.read(token));
             List<JsonObject> objects = Json.objects(page, "items");
             int refused = 0;
             for (JsonObject object : objects) {
@@ -206,22 +205,6 @@ public final class StorageMigration {
                     left < 0 ? "unknown" : left);
         }
         return Optional.empty();
-    }
-
-    private JsonObject page(Crd crd, String token) throws InterruptedException {
-        var request = ApiRequest.of(
-                        ApiRequest.Method.GET, KindRef.of(crd.kind()).collection(""))
-                .with("limit", String.valueOf(PAGE));
-        try {
-            return requests.send(() -> client.send(token.isEmpty() ? request : request.with("continue", token)));
-        } catch (ApiException e) {
-            if (token.isEmpty() || !e.expired()) {
-                throw e;
-            }
-            // Objects that were created since then have the new version, so a list of a later moment serves as well.
-            String other = e.continuation();
-            return requests.send(() -> client.send(other.isEmpty() ? request : request.with("continue", other)));
-        }
     }
 
     /** Rewrites one object. Returns the reason if it would lose a value, or if the API server refuses. */

@@ -85,6 +85,21 @@ public final class Rules {
         return isAtLeast(Defaults.V0_3);
     }
 
+    /** Whether a new hub may lack a field of a computed status. Release 0.2.0 allowed that, and 0.3.0 did not. */
+    public boolean dropsComputedStatus() {
+        return defaults != Defaults.V0_3;
+    }
+
+    /** Whether a resource that does not convert stops a promotion even if no controller of the operator lists that resource. */
+    public boolean checksUnwatchedResources() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
+    /** Whether the argument {@code dry-run} throws after an incomplete run. Otherwise only the last line of its output tells. */
+    public boolean failsIncompleteDryRuns() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
     /** Whether several controllers of one kind need names. */
     public boolean requiresControllerNames() {
         return isAtLeast(Defaults.V0_3);

@@ -376,7 +376,7 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
         awaitWarning(".spec.message of v1 would be lost");
     }
 
-    private void awaitWarning(String text) throws InterruptedException {
+    void awaitWarning(String text) throws InterruptedException {
         await(() -> {
             var events = new ArrayList<String>();
             client().list(ListQuery.all(KindRef.assumed("v1", "Event")), event -> events.add(event.toString()));

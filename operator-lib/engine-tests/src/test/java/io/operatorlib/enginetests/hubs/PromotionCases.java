@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
+import io.operatorlib.OperatorInternals;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
+import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
@@ -23,6 +26,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is checked before v2 of {@link Notes} becomes the hub, on any API server. */
 interface PromotionCases {
@@ -106,8 +111,47 @@ interface PromotionCases {
                 assertThat(site().read(notes.v2(), "full", "spec", "text")).isEqualTo("hello"));
         String url = Json.text(site().installed().conversion(), "webhook", "clientConfig", "url");
 
-        assertThatThrownBy(() -> site().register(notes.promoted().convertedBy(ConversionWebhook.url(url))))
+        Crd promoted = notes.promoted().convertedBy(ConversionWebhook.url(url));
+        Operator other = site().operator(promoted).controller(Notes.controller(notes.v2()));
+        assertThatThrownBy(() ->
+                        site().register(new OperatorInternals(other).crds().get(0)))
                 .hasMessageContainingAll("keeps its storage version v1", "is negative");
+
+        site().register(promoted);
+        assertThat(site().installed().storage())
+                .as("a registrar without an operator")
+                .isEqualTo("v2");
+    }
+
+    @Test
+    default void aResourceInAnUnwatchedNamespaceStopsThePromotionOnlyWithTheRulesOf04() throws InterruptedException {
+        storeUnconvertible();
+        Operator operator = site().converting(site().notes.promoted())
+                .controller(Notes.controller(site().notes.v2()))
+                .defaults(Defaults.V0_3);
+        Operator elsewhere = operator.namespaces(List.of("kube-system"));
+
+        assertThatPromotionWaits(operator.namespaces(List.of("kube-system", "default")));
+        assertThatPromotionWaits(elsewhere.defaults(Defaults.V0_4));
+        // no wait for readiness: kube-apiserver has one cache for all namespaces, which that resource now blocks
+        site().launch(elsewhere, api -> api);
+        site().await(() -> assertThat(site().installed().storage()).isEqualTo("v2"));
+    }
+
+    @Test
+    default void aKindWithoutAControllerIsCheckedOnlyWithTheRulesOf04() throws InterruptedException {
+        storeUnconvertible();
+        Operator operator = site().converting(site().notes.promoted());
+
+        assertThatPromotionWaits(operator.defaults(Defaults.V0_4));
+        site().upgrade(operator.defaults(Defaults.V0_3));
+        assertThat(site().installed().storage()).isEqualTo("v2");
+    }
+
+    private void assertThatPromotionWaits(Operator operator) throws InterruptedException {
+        RunningOperator waiting = site().launch(operator, api -> api);
+        site().await(() ->
+                assertThat(waiting.problems().toString()).contains("keeps its storage version v1", "default/typo: "));
     }
 
     @Test
@@ -115,7 +159,7 @@ interface PromotionCases {
         storeUnconvertible();
 
         site().upgrade(
-                        site().converting(site().notes.promoted()),
+                        site().converting(site().notes.promoted()).defaults(Defaults.V0_4),
                         HubChangeCases.forbid(path -> path.matches(".*/v./notes")));
 
         assertThat(site().installed().storage()).isEqualTo("v2");
@@ -138,7 +182,23 @@ interface PromotionCases {
     }
 
     @Test
-    default void aHubMayLackAFieldOfAComputedStatusButNotOfAPlainOne() throws InterruptedException {
+    default void theRulesOf03KeepAStatusFieldThatTheHubLacks() throws InterruptedException {
+        Crd crd = storePhaseThatTheHubLacks();
+        Operator next = site().operator(crd)
+                .defaults(Defaults.V0_3)
+                .controller(Notes.controller(site().notes.kind("v2", Notes.OldSpec.class)));
+        RunningOperator waiting = site().launch(next, api -> api);
+        site().await(() -> assertThat(waiting.problems().toString()).contains("v1 .status.phase: lost"));
+
+        site().stopOperator();
+        site().install(crd);
+        site().upgrade(next.crdPolicy(CrdPolicy.CHECK));
+        site().awaitWarning(".status.phase of v1 would be lost");
+        assertThat(site().read(site().notes.v1(), "full", "status", "phase")).isEqualTo("Up");
+    }
+
+    /** Returns the CRD with the new hub. */
+    private Crd storePhaseThatTheHubLacks() throws InterruptedException {
         var old = Kind.of(site().notes.group(), "v1", "Note", Notes.OldSpec.class, OldStatus.class);
         var hub = site().notes.kind("v2", Notes.OldSpec.class);
         site().register(Crd.hub(old).revision(1));
@@ -150,8 +210,15 @@ interface PromotionCases {
                         "status",
                         Json.parse("{status: {phase: Up}}"),
                         "notes");
+        return Crd.hub(hub).spoke(CrdVersion.of(old)).revision(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"V0_2", "V0_4"})
+    default void aHubMayLackAFieldOfAComputedStatusButNotOfAPlainOne(Defaults defaults) throws InterruptedException {
+        var hub = site().notes.kind("v2", Notes.OldSpec.class);
         Operator withoutController =
-                site().operator(Crd.hub(hub).spoke(CrdVersion.of(old)).revision(2));
+                site().operator(storePhaseThatTheHubLacks()).defaults(defaults);
         Operator next = withoutController.controller(Notes.controller(hub));
 
         for (Operator refused : List.of(

@@ -39,6 +39,8 @@ public enum Defaults {
      *   <li>A plan with two different rollouts of one workload is refused.
      *   <li>A generated Secret must live as long as each claim that its pods mount, also one that a user has supplied.
      *   <li>A failed {@linkplain Controller#polls poll} is retried with backoff. Without its answer, {@code Reconciled} does not turn true.
+     *   <li>A new hub may lack a field of a computed status. Its promotion also waits for unwatched resources that do not convert.
+     *   <li>{@link Operator#run} throws after a dry run that is incomplete.
      * </ul>
      */
     V0_4

@@ -46,9 +46,6 @@ public final class Operator {
     /** The default port of {@code /healthz}, {@code /readyz} and {@code /metrics}. */
     public static final int HTTP_PORT = 8080;
 
-    /** How long the argument {@code dry-run} waits for caches and external state: a person waits for its output. */
-    private static final Duration DRY_RUN_LIMIT = Duration.ofMinutes(1);
-
     final ImmutableOperatorParts parts;
 
     private Operator(ImmutableOperatorParts parts) {
@@ -403,13 +400,7 @@ public final class Operator {
      * @param atMost how long to wait until all resources and all external state are known
      */
     public String dryRun(OperatorEnvironment environment, Duration atMost) throws InterruptedException {
-        return new DryRun(
-                        name(),
-                        parts.controllers(),
-                        parts.registration(crd -> crd),
-                        asInstalled().engineSettingsInPod(),
-                        environment)
-                .run(atMost);
+        return prepareDryRun(environment).run(atMost);
     }
 
     /**
@@ -440,7 +431,7 @@ public final class Operator {
      * @param arguments the program's arguments
      * @throws IllegalArgumentException if there are other arguments
      * @throws IllegalStateException if no cluster is found, or if the conversion webhook is behind a Service and this
-     *     process does not run in a pod
+     *     process does not run in a pod. With {@link Defaults#V0_4}, also after a dry run that is incomplete
      */
     public void run(String... arguments) {
         List<String> options = Stream.of(arguments).skip(1).toList();
@@ -456,7 +447,7 @@ public final class Operator {
             case "" -> OperatorProcess.run(name(), this::serve);
             case "crds", "definitions" -> OperatorProcess.print(crdManifests());
             case "rbac", "roles" -> OperatorProcess.print(rbacManifests());
-            case "dry-run" -> OperatorProcess.print(dryRun());
+            case "dry-run" -> printDryRun();
             default ->
                 throw new IllegalArgumentException(name() + " does not know " + List.of(arguments)
                         + ": it works without an argument, prints with one of manifest, crds, rbac, dry-run,"
@@ -464,12 +455,20 @@ public final class Operator {
         }
     }
 
-    private String dryRun() {
+    private void printDryRun() {
         try {
-            return dryRun(OperatorEnvironment.detect(), DRY_RUN_LIMIT);
+            prepareDryRun(OperatorEnvironment.detect()).print(OperatorProcess::print);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "";
         }
+    }
+
+    private DryRun prepareDryRun(OperatorEnvironment environment) {
+        return new DryRun(
+                name(),
+                parts.controllers(),
+                parts.registration(crd -> crd),
+                asInstalled().engineSettingsInPod(),
+                environment);
     }
 }

@@ -128,7 +128,7 @@ final class ControllerLoop<S, T> {
     /**
      * Instead of {@link #start}: the calling thread reconciles each resource once, when its external state is known.
      */
-    void once(Consumer<String> held) throws InterruptedException {
+    void once(Consumer<String> held, Runnable progress) throws InterruptedException {
         var keys = state.observer.selected().stream().map(StoredObject::key).toList();
         keys.forEach(state.poller::track);
         state.poller.start(context.threads, "poller-" + name).ifPresent(tasks::add);
@@ -150,6 +150,7 @@ final class ControllerLoop<S, T> {
             } else {
                 log.reconciled(key, result, Duration.ZERO);
             }
+            progress.run();
         }
     }
 

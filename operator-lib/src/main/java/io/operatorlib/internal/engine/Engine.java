@@ -157,12 +157,13 @@ public final class Engine implements RunningOperator {
      * Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. No CRD is registered.
      *
      * @param held receives each resource that is held back, with the reason
+     * @param progress runs after each resource
      */
-    public Scheduler.Task once(Consumer<String> held) {
+    public Scheduler.Task once(Consumer<String> held, Runnable progress) {
         context.fenced.lead(Leadership.uncontested());
         var task = context.threads.fork("operator", () -> {
             if (readCrds(held)) {
-                begin(false, loop -> loop.once(held), schemas -> context.claims.ifPresent(Claims::claimAll));
+                begin(false, loop -> loop.once(held, progress), schemas -> context.claims.ifPresent(Claims::claimAll));
             }
         });
         starter = task;

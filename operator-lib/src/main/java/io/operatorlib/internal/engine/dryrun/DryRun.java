@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Shows what an operator would do now. Its engine runs with a {@link DryRunKubeApi}, and with handlers that only
@@ -24,6 +26,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 public final class DryRun {
     /** Short, because a dry run writes nothing that would have to be completed. */
     private static final Duration STOP = Duration.ofSeconds(5);
+
+    /** How long the argument {@code dry-run} waits for the caches, or for one resource: a person waits for its output. */
+    private static final Duration WITHOUT_PROGRESS = Duration.ofMinutes(1);
 
     private final DryRunKubeApi api;
     private final List<String> actions = new ArrayList<>();
@@ -69,9 +74,30 @@ public final class DryRun {
      * @return the changes as a diff; the last line says whether the time was too short
      */
     public String run(Duration atMost) throws InterruptedException {
-        boolean complete = engine.once(held::add).join(atMost);
+        boolean complete = engine.once(held::add, () -> {}).join(atMost);
         boolean unused = engine.stop(STOP);
         return text(complete);
+    }
+
+    /**
+     * Runs the operator once for the argument {@code dry-run}. Many resources may take any time, as long as the run makes progress.
+     *
+     * @throws IllegalStateException after the output, if the run is incomplete and the rules make that a failure
+     */
+    public void print(Consumer<String> output) throws InterruptedException {
+        var progressed = new AtomicBoolean();
+        var task = engine.once(held::add, () -> progressed.set(true));
+        boolean complete;
+        do {
+            complete = task.join(WITHOUT_PROGRESS);
+        } while (!complete && progressed.getAndSet(false));
+        boolean unused = engine.stop(STOP);
+        output.accept(text(complete));
+        if (!complete && rules.failsIncompleteDryRuns()) {
+            throw new IllegalStateException(
+                    "the dry run is incomplete, because no resource was reconciled for " + WITHOUT_PROGRESS.toSeconds()
+                            + " seconds: check that the CRDs are installed, that you may list all watched kinds, and that the polls answer");
+        }
     }
 
     private String text(boolean complete) {

@@ -5,17 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
+import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.engine.EngineSettings;
+import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.dryrun.DryRun;
+import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DryRunTest {
     record Ring(String bell) implements ExternalAction {}
@@ -96,5 +108,71 @@ class DryRunTest {
                     .contains("  - .data.text: \"vandal\"\n  + .data.text: \"a\"\n")
                     .doesNotContain(".data.other");
         }
+    }
+
+    @Test
+    void theCommandGoesOnForMinutesWhileResourcesAreReconciled() {
+        try (var world = new World()) {
+            IntStream.range(0, 20).forEach(i -> world.greet("hello-" + i, "a"));
+
+            assertThat(runCommand(world, World.GREETING, Defaults.V0_4).lines())
+                    .filteredOn(line -> !line.startsWith(" "))
+                    .hasSize(20)
+                    .allMatch(line -> line.endsWith("/status"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_3, false", "V0_4, true"})
+    void anIncompleteCommandFailsOnlyWithTheRulesOf04(Defaults defaults, boolean fails) {
+        try (var world = new World()) {
+            var missing = Kind.of("example.com", "v1", "Missing", Weather.class, GreetingStatus.class);
+
+            String output = runCommand(world, missing, defaults);
+
+            assertThat(output).contains("not everything was known in time");
+            assertThat(output.contains("IllegalStateException: the dry run is incomplete"))
+                    .isEqualTo(fails);
+        }
+    }
+
+    /** Returns the output and the exception of the argument {@code dry-run}. Each reconcile takes ten seconds. */
+    private static <S> String runCommand(World world, Kind<S, GreetingStatus> kind, Defaults defaults) {
+        var output = new StringBuilder();
+        var crds = new CrdRegistration(List.of(), "greeter", CrdPolicy.CHECK, crd -> crd, List.of(), List.of());
+        var settings = new EngineSettings(
+                List.of(),
+                Map.of(),
+                false,
+                Map.of(),
+                null,
+                null,
+                false,
+                Map.of(),
+                Rules.of(defaults),
+                Objects::requireNonNull);
+        world.sim.program(
+                "dry-run",
+                () -> world.server.as(Caller.ADMIN),
+                ports -> ports.scheduler().fork("dry-run", () -> {
+                    var controller = Controller.of(kind).reconcile(seen -> planSlowly(ports.scheduler()));
+                    try {
+                        new DryRun("greeter", List.of(controller), crds, settings, ports.environment())
+                                .print(output::append);
+                    } catch (InterruptedException | IllegalStateException e) {
+                        output.append(e);
+                    }
+                }));
+        world.sim.eventually(Duration.ofMinutes(5), "it has ended", () -> !output.isEmpty());
+        return output.toString();
+    }
+
+    private static Plan<GreetingStatus> planSlowly(Scheduler scheduler) {
+        try {
+            scheduler.sleep(Duration.ofSeconds(10));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return Plan.of(new GreetingStatus(1));
     }
 }

@@ -65,14 +65,19 @@ abstract class OperatorParts {
     List<Crd> crds() {
         return addedCrds().stream()
                 .map(crd -> rules().numbersCrds() ? crd.withDefaultRevision() : crd)
-                .map(crd -> crd.versions().size() == 1
-                        ? crd
-                        : new CrdInternals(crd)
-                                .withUse(
-                                        rules().dropsComputedStatus() && computesStatus(KindRef.of(crd.kind())),
-                                        findCheckedNamespaces(KindRef.of(crd.kind())),
-                                        findConversionTo(crd.kind()).filter(any -> policy() == CrdPolicy.APPLY)))
+                .map(crd -> crd.versions().size() == 1 ? crd : addUse(crd))
                 .toList();
+    }
+
+    private Crd addUse(Crd crd) {
+        KindRef hub = KindRef.of(crd.kind());
+        boolean applies = policy() == CrdPolicy.APPLY;
+        boolean drops = rules().dropsComputedStatus(!applies && crd.migratesStorage(policy())) && computesStatus(hub);
+        return new CrdInternals(crd)
+                .withUse(
+                        drops,
+                        findCheckedNamespaces(hub),
+                        findConversionTo(crd.kind()).filter(any -> applies));
     }
 
     /** A plain status, and that of an imperative reconciler, may hold values that exist nowhere else. */

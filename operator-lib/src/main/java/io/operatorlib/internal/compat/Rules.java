@@ -85,9 +85,13 @@ public final class Rules {
         return isAtLeast(Defaults.V0_3);
     }
 
-    /** Whether a new hub may lack a field of a computed status. Release 0.2.0 allowed that, and 0.3.0 did not. */
-    public boolean dropsComputedStatus() {
-        return defaults != Defaults.V0_3;
+    /**
+     * Whether a new hub may lack a field of a computed status. Release 0.2.0 allowed that, and 0.3.0 did not.
+     *
+     * @param migratesUnappliedCrd whether the operator migrates the storage under a CRD that it does not apply, which 0.2.0 could not do
+     */
+    public boolean dropsComputedStatus(boolean migratesUnappliedCrd) {
+        return isAtLeast(Defaults.V0_4) || (!isAtLeast(Defaults.V0_3) && !migratesUnappliedCrd);
     }
 
     /** Whether a resource that does not convert stops a promotion even if no controller of the operator lists that resource. */

@@ -197,6 +197,22 @@ interface PromotionCases {
         assertThat(site().read(site().notes.v1(), "full", "status", "phase")).isEqualTo("Up");
     }
 
+    @Test
+    default void theRulesOf02KeepThatFieldOnlyIfTheyMigrateUnderAnotherProgramsCrd() throws InterruptedException {
+        Crd crd = storePhaseThatTheHubLacks();
+        var controller = Notes.controller(site().notes.kind("v2", Notes.OldSpec.class));
+        site().install(crd);
+
+        site().upgrade(site().operator(crd.migratingStorage())
+                .crdPolicy(CrdPolicy.CHECK)
+                .controller(controller));
+        site().awaitWarning(".status.phase of v1 would be lost");
+        assertThat(site().read(site().notes.v1(), "full", "status", "phase")).isEqualTo("Up");
+
+        site().upgrade(site().operator(crd).crdPolicy(CrdPolicy.CHECK).controller(controller));
+        site().awaitReconciledIn("v2", "full");
+    }
+
     /** Returns the CRD with the new hub. */
     private Crd storePhaseThatTheHubLacks() throws InterruptedException {
         var old = Kind.of(site().notes.group(), "v1", "Note", Notes.OldSpec.class, OldStatus.class);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to create an object, to change it, or to delete it. An immutable value; unit tests make one with {@link #of}.
  *
- * @param <S> the type of the spec
+ * @param <S> the type of the spec; for a built-in kind, the class of the whole object
  */
 public final class AdmissionRequest<S> {
     private final ImmutableRequestParts<S> parts;
@@ -91,12 +91,12 @@ public final class AdmissionRequest<S> {
         return new AdmissionRequest<>(parts.withMeta(meta).withOldMeta(oldMeta).withStatus(status));
     }
 
-    /** The namespace and the name. With {@code generateName}, the name is still empty when defaults are set. */
+    /** The namespace and the name. With {@code generateName}, the name is still empty when defaults are set or merged. */
     public ResourceKey key() {
         return parts.key();
     }
 
-    /** The spec to store; for a deletion, the stored one. */
+    /** The spec to store; for a deletion, the stored one. For a built-in kind, the whole object. */
     public S spec() {
         return parts.spec();
     }

@@ -7,6 +7,7 @@ import io.operatorlib.Selection;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.webhook.SelectedObjects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  * changes of metadata {@link #watchesMetadata}. Changes of the status reach no function.
  * The functions must be pure: every replica calls them, from several threads, and for dry runs too.
  *
- * @param <S> the type of the spec
+ * <p>For pods and other built-in kinds, begin with {@link #of(Selection)}.
+ *
+ * @param <S> the type of the spec; for a built-in kind, the class of the whole object
  */
 public final class AdmissionWebhook<S> {
     private final ImmutableWebhookSettings<S> settings;
@@ -58,19 +61,57 @@ public final class AdmissionWebhook<S> {
         boolean builtIn = !kind.group().contains(".")
                 || BuiltInKinds.known(KindRef.of(kind)).isPresent();
         if (builtIn || (kind.spec() instanceof Class<?> type && KubernetesObject.class.isAssignableFrom(type))) {
-            throw new IllegalArgumentException("admission webhooks are for custom resources with a spec: use a"
-                    + " ValidatingAdmissionPolicy for " + kind);
+            throw new IllegalArgumentException("AdmissionWebhook.of(Kind) is for custom resources with a spec, not for "
+                    + kind + ". For a built-in kind, pass Selection.of(its class).withLabel(...)");
         }
         return new AdmissionWebhook<>(ImmutableWebhookSettings.of(kind));
+    }
+
+    /**
+     * A webhook for those objects of a built-in kind that have certain labels. In its requests, {@link AdmissionRequest#spec} is the
+     * whole object.
+     *
+     * <pre>{@code
+     * AdmissionWebhook.of(Selection.of(V1Pod.class).withLabel("example.com/agent"))
+     *         .merges(request -> new V1Pod().spec(new V1PodSpec().addInitContainersItem(sidecar)))
+     * }</pre>
+     *
+     * <p>The operator's own namespace and {@code kube-system} are left out, so that their pods start while the operator is down. The
+     * function of {@link #validates} is called for a new object, and when a selecting label or anything outside of the metadata and the
+     * status changes. An update that takes the object out of the selection reaches no function.
+     *
+     * @throws IllegalArgumentException if the selection has no label, selects by a field, or is not of a built-in kind's class
+     */
+    public static <O extends KubernetesObject> AdmissionWebhook<O> of(Selection<O, O> selection) {
+        return new AdmissionWebhook<>(ImmutableWebhookSettings.of(SelectedObjects.requireKind(selection))
+                .withSelector(selection.labels()));
+    }
+
+    /**
+     * Sets the function that changes a new object of a built-in kind. It returns an object with only the fields to add or to overwrite.
+     * All other fields stay, also those that client-java does not know. The function is not called for updates.
+     *
+     * <p>Items of a list, such as containers, variables and mounts, are merged into the item with the same key, or else appended. So
+     * merging the same result again changes nothing. A list of plain values, such as {@code args}, is replaced; finalizers are added.
+     *
+     * @throws IllegalStateException if there is such a function already, or the kind is a custom one
+     */
+    public AdmissionWebhook<S> merges(Function<AdmissionRequest<S>, S> function) {
+        if (selector().isEmpty()) {
+            throw new IllegalStateException("merges(...) is for built-in kinds: use defaults(...) for " + kind());
+        }
+        requireFirst(settings.merger(), "merges");
+        return new AdmissionWebhook<>(settings.withMerger(function));
     }
 
     /**
      * Sets the function that returns the spec with its defaults. It runs before the API server checks the schema, so
      * values may be out of range. Fields that it fills in must be optional in the type of the spec.
      *
-     * @throws IllegalStateException if there is such a function already
+     * @throws IllegalStateException if there is such a function already, or the kind is built in
      */
     public AdmissionWebhook<S> defaults(Function<AdmissionRequest<S>, S> function) {
+        requireCustomKind("defaults");
         requireFirst(settings.defaulter(), "defaults");
         return new AdmissionWebhook<>(settings.withDefaulter(function));
     }
@@ -88,9 +129,10 @@ public final class AdmissionWebhook<S> {
     /**
      * Sets the function that returns labels to put on the object; its other labels stay. Its request has the spec with the {@link #defaults}.
      *
-     * @throws IllegalStateException if there is such a function already
+     * @throws IllegalStateException if there is such a function already, or the kind is built in
      */
     public AdmissionWebhook<S> labels(Function<AdmissionRequest<S>, Map<String, String>> function) {
+        requireCustomKind("labels");
         requireFirst(settings.labeler(), "labels");
         return new AdmissionWebhook<>(settings.withLabeler(function));
     }
@@ -149,6 +191,12 @@ public final class AdmissionWebhook<S> {
         var all = new ArrayList<>(lookups());
         all.add(lookup);
         return new AdmissionWebhook<>(settings.withLookups(all));
+    }
+
+    private void requireCustomKind(String method) {
+        if (!selector().isEmpty()) {
+            throw new IllegalStateException(method + "(...) is for custom kinds: use merges(...) for " + kind());
+        }
     }
 
     private void requireFirst(@Nullable Object present, String method) {
@@ -215,6 +263,24 @@ public final class AdmissionWebhook<S> {
      */
     public List<Lookup<S, ?>> lookups() {
         return settings.lookups();
+    }
+
+    /**
+     * The function given to {@link #merges}.
+     *
+     * @hidden
+     */
+    public Optional<Function<AdmissionRequest<S>, S>> merger() {
+        return Optional.ofNullable(settings.merger());
+    }
+
+    /**
+     * The labels given to {@link #of(Selection)}; empty for a custom kind.
+     *
+     * @hidden
+     */
+    public Map<String, String> selector() {
+        return settings.selector();
     }
 
     /** Tells whether {@link #failOpen} was called. */

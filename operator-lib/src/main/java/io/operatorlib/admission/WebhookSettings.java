@@ -21,6 +21,10 @@ abstract class WebhookSettings<S> {
 
     abstract @Nullable Function<AdmissionRequest<S>, Verdict> deletionValidator();
 
+    abstract @Nullable Function<AdmissionRequest<S>, S> merger();
+
+    abstract Map<String, String> selector();
+
     abstract List<String> metadataKeys();
 
     abstract List<AdmissionWebhook.Lookup<S, ?>> lookups();

@@ -193,7 +193,8 @@ final class InstallObjects {
     /** The configurations for a program that adds only the CA bundle, or that copies the webhooks into an OLM bundle. */
     private List<JsonObject> declareWebhooks(ConversionServer server) {
         AdmissionRules own = operator.admission();
-        var rules = new AdmissionRules(own.name(), own.webhooks(), options.watched(), own.namespaceLabels());
+        var rules = new AdmissionRules(own.name(), own.webhooks(), options.watched(), own.namespaceLabels())
+                .runningIn(server.namespace());
         return Stream.of(AdmissionPhase.values())
                 .map(phase -> Json.merged(
                                 object(phase.kind().apiVersion(), phase.kind().kind(), operator.name()),

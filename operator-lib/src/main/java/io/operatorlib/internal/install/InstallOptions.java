@@ -1,6 +1,10 @@
 package io.operatorlib.internal.install;
 
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.kube.Names;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +34,9 @@ public record InstallOptions(
 
     /** Replaces the port of the webhook server. */
     public static final String WEBHOOK_PORT = "OPERATORLIB_WEBHOOK_PORT";
+
+    /** Replaces the Service of the webhook server, for a process outside the cluster. */
+    public static final String WEBHOOK_URL = "OPERATORLIB_WEBHOOK_URL";
 
     /** Replaces a fixed port of the server for probes and metrics. */
     public static final String PROBE_PORT = "OPERATORLIB_PROBE_PORT";
@@ -133,6 +140,40 @@ public record InstallOptions(
                 .toList();
         names.forEach(name -> Names.requireLabelOrEmpty("a namespace to watch", name));
         return names;
+    }
+
+    /** The declared server, with the address in {@link #WEBHOOK_URL} and the port in {@link #WEBHOOK_PORT}. */
+    public static ConversionServer webhookServer(Map<String, String> environment, ConversionServer declared) {
+        String url = environment.getOrDefault(WEBHOOK_URL, "").strip();
+        ConversionServer server = url.isEmpty() || declared.service().isEmpty() ? declared : moveTo(url, declared);
+        return server.port(webhookPort(environment, server.port()));
+    }
+
+    private static ConversionServer moveTo(String url, ConversionServer declared) {
+        require(
+                isAddress(url),
+                WEBHOOK_URL + " needs a URL without a path, such as https://127.0.0.1:9443, not \"" + url + "\"");
+        // another program's certificate names only the Service, and its Secret must stay as it is
+        String secret = declared.certificatesFromElsewhere() ? declared.service() + "-local" : declared.secret();
+        ConversionServer server = ConversionServer.at(url, secret)
+                .namespace(declared.namespace())
+                .validity(declared.authorityValidity(), declared.servingValidity());
+        for (Conversion<?, ?> conversion : declared.conversions()) {
+            server = server.converting(conversion);
+        }
+        return server;
+    }
+
+    private static boolean isAddress(String url) {
+        try {
+            var uri = new URI(url);
+            return url.matches("https://[^/?#@]+/?")
+                    && uri.getHost() != null
+                    && uri.getPort() != 0
+                    && uri.getPort() <= 65_535;
+        } catch (URISyntaxException e) {
+            return false;
+        }
     }
 
     /** The port in {@link #WEBHOOK_PORT}, or the declared one if the variable is not set. */

@@ -37,7 +37,8 @@ public final class PodEnvironment {
     public static ConversionServer fill(ConversionServer conversion) {
         if (conversion.url().isEmpty() && System.getenv("KUBERNETES_SERVICE_HOST") == null) {
             throw new IllegalStateException("no Service leads to a process outside of the cluster, and the API server"
-                    + " could not call its webhooks: use ConversionServer.at with a URL that leads here instead of"
+                    + " could not call its webhooks: set OPERATORLIB_WEBHOOK_URL to a URL that leads here, such as"
+                    + " https://127.0.0.1:9443, or use ConversionServer.at instead of"
                     + " behindService(\"" + conversion.service() + "\")");
         }
         return conversion.namespace().isEmpty() ? conversion.namespace(namespace()) : conversion;

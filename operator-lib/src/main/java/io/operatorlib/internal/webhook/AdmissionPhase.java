@@ -45,9 +45,15 @@ public enum AdmissionPhase {
         return new KindRef("admissionregistration.k8s.io", "v1", configuration, KindRef.pluralOf(configuration), false);
     }
 
-    /** The name of a webhook, which the API server puts into its error messages. */
+    /** What a webhook does in this phase, and to which resource, as in {@code validate.sites.example.com}. */
     String nameOf(AdmissionWebhook<?> webhook) {
-        return verb + "." + webhook.kind().plural() + "." + webhook.kind().group();
+        return (this == DEFAULT && webhook.merger().isPresent() ? "merge" : verb) + "." + resourceOf(webhook);
+    }
+
+    /** The plural of a webhook's kind, with its group if it has one. */
+    public static String resourceOf(AdmissionWebhook<?> webhook) {
+        String group = webhook.kind().group();
+        return webhook.kind().plural() + (group.isEmpty() ? "" : "." + group);
     }
 
     boolean getsDeletions(AdmissionWebhook<?> webhook) {
@@ -57,7 +63,9 @@ public enum AdmissionPhase {
     /** Tells whether the webhook has a function for creations and updates in this phase. */
     boolean usedBy(AdmissionWebhook<?> webhook) {
         return this == DEFAULT
-                ? webhook.defaulter().isPresent() || webhook.labeler().isPresent()
+                ? webhook.defaulter().isPresent()
+                        || webhook.labeler().isPresent()
+                        || webhook.merger().isPresent()
                 : webhook.validator().isPresent();
     }
 }

@@ -3,6 +3,7 @@ package io.operatorlib.internal.webhook;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionRequest;
@@ -37,16 +38,22 @@ public final class AdmissionReviews {
     private static final String KIND = "AdmissionReview";
 
     private final List<AdmissionWebhook<?>> webhooks;
+    private final List<String> excluded;
     private final Codec codec = new Codec();
     private final Optional<AdmissionLookups> lookups;
 
     /** For webhooks without lookups. */
     public AdmissionReviews(List<AdmissionWebhook<?>> webhooks) {
-        this(webhooks, null);
+        this(webhooks, List.of(AdmissionRules.SYSTEM_NAMESPACE), null);
     }
 
-    public AdmissionReviews(List<AdmissionWebhook<?>> webhooks, @Nullable KubeApi kube) {
+    public AdmissionReviews(AdmissionRules rules, KubeApi kube) {
+        this(rules.webhooks(), rules.excluded(), kube);
+    }
+
+    private AdmissionReviews(List<AdmissionWebhook<?>> webhooks, List<String> excluded, @Nullable KubeApi kube) {
         this.webhooks = List.copyOf(webhooks);
+        this.excluded = excluded;
         this.lookups = Optional.ofNullable(kube).map(AdmissionLookups::new);
     }
 
@@ -58,7 +65,7 @@ public final class AdmissionReviews {
     public String answer(AdmissionPhase phase, String review) {
         JsonObject request = requestOf(review);
         Optional<AdmissionWebhook<?>> webhook = findWebhook(phase, request);
-        JsonObject response = exempt(request, webhook) ? allowed() : respond(phase, request, webhook);
+        JsonObject response = exempt(phase, request, webhook) ? allowed() : respond(phase, request, webhook);
         response.addProperty("uid", Json.text(request, "uid"));
         var answer = new JsonObject();
         answer.addProperty("apiVersion", API_VERSION);
@@ -104,14 +111,30 @@ public final class AdmissionReviews {
                 Json.at(Json.object(request, "object"), path), Json.at(Json.object(request, "oldObject"), path));
     }
 
-    private static boolean exempt(JsonObject request, Optional<AdmissionWebhook<?>> webhook) {
+    private static boolean changesSpec(JsonObject request, Optional<SelectedObjects> selected) {
+        return selected.map(objects -> objects.changes(subjectOf(request), Json.object(request, "oldObject")))
+                .orElseGet(() -> changes(request, "spec"));
+    }
+
+    private boolean isLeftOut(AdmissionPhase phase, JsonObject request, SelectedObjects selected) {
+        return excluded.contains(Json.text(request, "namespace"))
+                || !selected.matches(subjectOf(request))
+                || (phase == AdmissionPhase.DEFAULT
+                        && !Json.text(request, "operation").equals("CREATE"));
+    }
+
+    private boolean exempt(AdmissionPhase phase, JsonObject request, Optional<AdmissionWebhook<?>> webhook) {
+        Optional<SelectedObjects> selected = webhook.flatMap(SelectedObjects::of);
+        if (selected.isPresent() && isLeftOut(phase, request, selected.get())) {
+            return true;
+        }
         return switch (Json.text(request, "operation")) {
             // the object of the ConversionProbe has no spec, and is never stored
             case "CREATE" ->
                 Json.flag(request, "dryRun")
                         && Json.at(request, "object", "metadata", "annotations", ConversionReviews.PROBE) != null;
             case "UPDATE" ->
-                !changes(request, "spec")
+                !changesSpec(request, selected)
                         && webhook.stream()
                                 .flatMap(own -> own.metadataKeys().stream())
                                 .noneMatch(key -> changes(request, "metadata", "labels", key)
@@ -143,8 +166,8 @@ public final class AdmissionReviews {
         try {
             typed = withLookups(webhook, typed(webhook.kind(), request));
         } catch (CodecException e) {
-            // after the defaults the API server checks the schema, and reports all errors at once
-            return phase == AdmissionPhase.DEFAULT
+            // after the defaults the API server checks the schema of a custom kind, and reports all errors at once
+            return phase == AdmissionPhase.DEFAULT && webhook.selector().isEmpty()
                     ? allowed()
                     : response(
                             request,
@@ -208,7 +231,11 @@ public final class AdmissionReviews {
 
     @SuppressWarnings("unchecked") // a kind has the type of its spec
     private <S> S spec(Kind<S, ?> kind, JsonObject object) {
-        return (S) codec.decode(kind.spec(), Json.object(object, "spec"), "spec");
+        boolean whole = kind.spec() instanceof Class<?> type && KubernetesObject.class.isAssignableFrom(type);
+        return (S)
+                (whole
+                        ? codec.decode(kind.spec(), object, "")
+                        : codec.decode(kind.spec(), Json.object(object, "spec"), "spec"));
     }
 
     private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review) {
@@ -224,6 +251,14 @@ public final class AdmissionReviews {
                 patch.add(set("/spec", spec));
                 sent.add("spec", spec);
             }
+        });
+        webhook.merger().ifPresent(merger -> {
+            JsonObject merged = ObjectMerge.merge(sent, codec.encodeObject(result(merger.apply(request))));
+            merged.asMap().forEach((field, value) -> {
+                if (!Json.equal(sent.get(field), value)) {
+                    patch.add(set("/" + field, value));
+                }
+            });
         });
         webhook.labeler().ifPresent(labeler -> {
             AdmissionRequest<S> defaulted =

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,9 +22,16 @@ import java.util.stream.Stream;
  * @param name the name of both configurations
  * @param namespaces the namespaces of the operator; none means all
  * @param namespaceLabels the labels that its namespaces have
+ * @param excluded the namespaces that webhooks on built-in kinds leave out
  */
 public record AdmissionRules(
-        String name, List<AdmissionWebhook<?>> webhooks, List<String> namespaces, Map<String, String> namespaceLabels) {
+        String name,
+        List<AdmissionWebhook<?>> webhooks,
+        List<String> namespaces,
+        Map<String, String> namespaceLabels,
+        List<String> excluded) {
+    static final String SYSTEM_NAMESPACE = "kube-system";
+
     /** For an operator without admission webhooks. */
     public static final AdmissionRules NONE = new AdmissionRules("", List.of(), List.of(), Map.of());
 
@@ -51,14 +59,40 @@ public record AdmissionRules(
         for (AdmissionWebhook<?> webhook : webhooks) {
             if (Stream.of(AdmissionPhase.values())
                     .noneMatch(phase -> phase.usedBy(webhook) || phase.getsDeletions(webhook))) {
-                throw new IllegalArgumentException("the admission webhook of " + webhook.kind()
-                        + " does nothing: add .defaults(...) or .validates(...)");
+                throw new IllegalArgumentException("the admission webhook of " + webhook.kind() + " does nothing: add "
+                        + (webhook.selector().isEmpty() ? ".defaults(...)" : ".merges(...)") + " or .validates(...)");
             }
             if (!names.add(AdmissionPhase.VALIDATE.nameOf(webhook))) {
                 throw new IllegalArgumentException(
                         webhook.kind() + " has two admission webhooks: combine them, one receives all versions");
             }
         }
+    }
+
+    /** For an operator that has no pods; see {@link #runningIn}. */
+    public AdmissionRules(
+            String name,
+            List<AdmissionWebhook<?>> webhooks,
+            List<String> namespaces,
+            Map<String, String> namespaceLabels) {
+        this(name, webhooks, namespaces, namespaceLabels, List.of(SYSTEM_NAMESPACE));
+    }
+
+    /** The same rules for an operator whose pods are in this namespace. */
+    public AdmissionRules runningIn(String namespace) {
+        return new AdmissionRules(
+                name,
+                webhooks,
+                namespaces,
+                namespaceLabels,
+                Stream.of(SYSTEM_NAMESPACE, namespace).distinct().toList());
+    }
+
+    /** The namespaces that the operator was told to watch, but that one of its webhooks leaves out. */
+    List<String> findWatchedButExcluded() {
+        return webhooks.stream().allMatch(webhook -> webhook.selector().isEmpty())
+                ? List.of()
+                : namespaces.stream().filter(excluded::contains).toList();
     }
 
     /** The configuration of a phase, with each field that the API server would otherwise set to its default. */
@@ -91,22 +125,33 @@ public record AdmissionRules(
     }
 
     private static void keepAdditions(JsonObject ours, JsonObject present) {
+        List<JsonObject> wanted = Json.objects(ours, "namespaceSelector", "matchExpressions");
         keepItems(
                 ours.getAsJsonObject("namespaceSelector"),
                 Json.object(present, "namespaceSelector"),
                 "matchExpressions",
-                expression -> Json.text(expression, "key").equals(NAMESPACE_NAME)
-                        && Json.text(expression, "operator").equals("In"));
+                expression -> wanted.contains(expression)
+                        || (Json.text(expression, "key").equals(NAMESPACE_NAME)
+                                && Json.text(expression, "operator").equals("In")));
         keepItems(
                 ours,
                 present,
                 "matchConditions",
                 condition -> Json.text(condition, "name").equals(CONDITION));
-        ours.add("objectSelector", Json.object(present, "objectSelector"));
+        JsonObject selector = ours.getAsJsonObject("objectSelector");
+        if (selector.isEmpty()) {
+            ours.add("objectSelector", Json.object(present, "objectSelector"));
+        } else {
+            keepItems(
+                    selector,
+                    Json.object(present, "objectSelector"),
+                    "matchExpressions",
+                    expression -> Json.text(expression, "operator").equals("Exists"));
+        }
         present.entrySet().forEach(field -> ours.asMap().putIfAbsent(field.getKey(), field.getValue()));
     }
 
-    /** Puts our item of a list in the place of the live one, and keeps the others in their order. */
+    /** Puts our items of a list in the places of the live ones, and keeps the others in their order. */
     private static void keepItems(JsonObject ours, JsonObject present, String list, Predicate<JsonObject> isOurs) {
         var wanted = new ArrayDeque<>(Json.objects(ours, list));
         var items = new JsonArray();
@@ -124,16 +169,19 @@ public record AdmissionRules(
     }
 
     private JsonObject entry(AdmissionPhase phase, AdmissionWebhook<?> webhook, JsonObject clientConfig) {
-        var condition = new JsonObject();
-        condition.addProperty("name", CONDITION);
-        condition.addProperty("expression", "(" + SPEC_CHANGES + orMetadataChanges(webhook) + ") && !(" + PROBE + ")");
+        Optional<SelectedObjects> selected = SelectedObjects.of(webhook);
         var entry = new JsonObject();
-        entry.addProperty("name", phase.nameOf(webhook));
+        entry.addProperty("name", qualify(phase.nameOf(webhook), webhook));
         entry.add("clientConfig", clientConfig);
-        entry.add("rules", listOf(rule(webhook.kind(), "CREATE", "UPDATE")));
-        entry.add("matchConditions", listOf(condition));
-        entry.add("namespaceSelector", namespaceSelector());
-        entry.add("objectSelector", new JsonObject());
+        if (selected.isPresent() && phase == AdmissionPhase.DEFAULT) {
+            // much of a pod or a Job is immutable, so a merge into an older object would make each of its updates fail
+            entry.add("rules", listOf(rule(webhook.kind(), "CREATE")));
+        } else {
+            entry.add("rules", listOf(rule(webhook.kind(), "CREATE", "UPDATE")));
+            entry.add("matchConditions", conditions(describeChanges(webhook)));
+        }
+        entry.add("namespaceSelector", namespaceSelector(selected.isPresent() ? excluded : List.of()));
+        entry.add("objectSelector", selected.map(SelectedObjects::selector).orElseGet(JsonObject::new));
         entry.addProperty("matchPolicy", "Equivalent");
         entry.addProperty("failurePolicy", webhook.failsOpen() ? "Ignore" : "Fail");
         entry.addProperty("sideEffects", "None");
@@ -145,12 +193,35 @@ public record AdmissionRules(
     /** An entry of its own, because the match condition of the other one needs an object, which a deletion lacks. */
     private JsonObject entryForDeletions(AdmissionPhase phase, AdmissionWebhook<?> webhook, JsonObject clientConfig) {
         JsonObject entry = entry(phase, webhook, clientConfig);
-        entry.addProperty(
-                "name",
-                "delete." + webhook.kind().plural() + "." + webhook.kind().group());
+        entry.addProperty("name", qualify("delete." + AdmissionPhase.resourceOf(webhook), webhook));
         entry.add("rules", listOf(rule(webhook.kind(), "DELETE")));
-        entry.remove("matchConditions");
+        if (webhook.selector().isEmpty()) {
+            entry.remove("matchConditions");
+        } else {
+            entry.add("matchConditions", conditions(SelectedObjects.FIRST_DELETION));
+        }
         return entry;
+    }
+
+    /** The API server's errors name the entry. The group of a built-in kind would not tell the user which operator has refused. */
+    private String qualify(String entry, AdmissionWebhook<?> webhook) {
+        return webhook.selector().isEmpty() ? entry : entry + "." + name;
+    }
+
+    private static JsonArray conditions(String expression) {
+        var condition = new JsonObject();
+        condition.addProperty("name", CONDITION);
+        condition.addProperty("expression", expression);
+        return listOf(condition);
+    }
+
+    /** The CEL expression for the creations and updates that the functions get. */
+    private static String describeChanges(AdmissionWebhook<?> webhook) {
+        String orMetadata = orMetadataChanges(webhook);
+        return SelectedObjects.of(webhook)
+                .map(selected -> "request.operation != 'UPDATE' || (%s && (%s%s))"
+                        .formatted(selected.matchesInCel(), selected.changesInCel(), orMetadata))
+                .orElseGet(() -> "(" + SPEC_CHANGES + orMetadata + ") && !(" + PROBE + ")");
     }
 
     private static String orMetadataChanges(AdmissionWebhook<?> webhook) {
@@ -162,7 +233,7 @@ public record AdmissionRules(
     }
 
     /** The CEL expression for an entry of a map, which tells an empty value from an absent one. */
-    private static String readEntry(String map, String key) {
+    static String readEntry(String map, String key) {
         return "(has(%1$s) && '%2$s' in %1$s ? '=' + %1$s['%2$s'] : '')".formatted(map, key);
     }
 
@@ -176,21 +247,30 @@ public record AdmissionRules(
         return rule;
     }
 
-    private JsonObject namespaceSelector() {
+    private JsonObject namespaceSelector(List<String> leftOut) {
         var selector = new JsonObject();
         if (!namespaceLabels.isEmpty()) {
             var labels = new JsonObject();
             namespaceLabels.forEach(labels::addProperty);
             selector.add("matchLabels", labels);
         }
+        var expressions = new JsonArray();
         if (!namespaces.isEmpty()) {
-            var named = new JsonObject();
-            named.addProperty("key", NAMESPACE_NAME);
-            named.addProperty("operator", "In");
-            named.add("values", Json.array(namespaces));
-            selector.add("matchExpressions", listOf(named));
+            expressions.add(selectByName("In", namespaces));
+        }
+        leftOut.forEach(namespace -> expressions.add(selectByName("NotIn", List.of(namespace))));
+        if (!expressions.isEmpty()) {
+            selector.add("matchExpressions", expressions);
         }
         return selector;
+    }
+
+    private static JsonObject selectByName(String operator, List<String> names) {
+        var expression = new JsonObject();
+        expression.addProperty("key", NAMESPACE_NAME);
+        expression.addProperty("operator", operator);
+        expression.add("values", Json.array(names));
+        return expression;
     }
 
     private static JsonArray listOf(JsonObject only) {

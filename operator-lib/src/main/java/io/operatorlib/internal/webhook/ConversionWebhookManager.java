@@ -134,7 +134,7 @@ public final class ConversionWebhookManager implements RunningWebhook {
         var answers = new HashMap<String, UnaryOperator<String>>();
         var conversions = ConversionReviews.of(settings.conversions());
         answers.put(ConversionServer.PATH, review -> undeclared.removeFrom(conversions.answer(review)));
-        var reviews = new AdmissionReviews(rules.webhooks(), kube);
+        var reviews = new AdmissionReviews(rules, kube);
         for (AdmissionPhase phase : AdmissionPhase.values()) {
             answers.put(phase.path(), review -> reviews.answer(phase, review));
         }

@@ -30,9 +30,9 @@ final class InProcessWebhooks implements Webhooks {
 
     /** Registers a webhook with the same rules as an operator does. */
     void install(KubeApi admin, AdmissionWebhook<?> webhook) {
-        String name = webhook.kind().plural() + "." + webhook.kind().group();
+        String name = AdmissionPhase.resourceOf(webhook);
         var rules = new AdmissionRules(name, List.of(webhook), List.of(), Map.of());
-        var reviews = new AdmissionReviews(rules.webhooks(), admin);
+        var reviews = new AdmissionReviews(rules, admin);
         for (AdmissionPhase phase : AdmissionPhase.values()) {
             String url = "https://in-process.invalid/" + name + phase.path();
             answer(url, review -> reviews.answer(phase, review));

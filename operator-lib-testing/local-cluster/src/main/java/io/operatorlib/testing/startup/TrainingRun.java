@@ -74,6 +74,7 @@ final class TrainingRun {
             variables.put("KUBERNETES_SERVICE_PORT", String.valueOf(https.port()));
             variables.putAll(
                     Map.of("KUBECONFIG", kubeconfig.toString(), "POD_IP", LOOPBACK, "POD_NAMESPACE", "default"));
+            variables.remove(InstallOptions.WEBHOOK_URL);
             // another build, or the operator itself, may run on this machine
             try (var probes = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                     var webhooks = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -62,13 +62,16 @@ public final class SimInstallation {
             var conversions = ConversionReviews.of(operator.conversions());
             server.webhooks((config, review) -> conversions.answer(review));
         }
+        // "default" holds a scenario's objects, and only stands in for the namespace that the manifest would create
+        String own = operator.namespace().equals("default") ? operator.name() : operator.namespace();
         AdmissionRules rules = new AdmissionRules(
-                operator.name(), operator.admission(), operator.namespaces(), operator.namespaceLabels());
+                        operator.name(), operator.admission(), operator.namespaces(), operator.namespaceLabels())
+                .runningIn(own);
         if (!rules.webhooks().isEmpty()) {
             // the manifest has no roles for the lookups of a server outside the cluster
             boolean inside = manifest.stream()
                     .anyMatch(object -> Json.text(object, "kind").endsWith("WebhookConfiguration"));
-            var reviews = new AdmissionReviews(rules.webhooks(), server.as(inside ? account() : Caller.ADMIN));
+            var reviews = new AdmissionReviews(rules, server.as(inside ? account() : Caller.ADMIN));
             for (AdmissionPhase phase : AdmissionPhase.values()) {
                 String url = "https://in-process.invalid/" + rules.name() + phase.path();
                 server.webhook(url, review -> reviews.answer(phase, review));

@@ -113,6 +113,11 @@ public final class LiveOrder {
         }
     }
 
+    /** The values that tell an item from the others in the list with this name; empty if the list has no keys. */
+    public static List<String> findKey(String list, JsonObject item) {
+        return keyOf(item, CONTAINERS.contains(list) ? NAME : KEYS.getOrDefault(list, List.of()));
+    }
+
     private static List<String> keyOf(JsonElement item, List<String> keys) {
         return keys.stream()
                 .map(key -> Json.at(item, key) instanceof JsonPrimitive value ? value.getAsString() : defaultOf(key))

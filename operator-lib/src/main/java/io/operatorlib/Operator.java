@@ -210,6 +210,9 @@ public final class Operator {
      * Sets the address and the certificates of the one server that admission webhooks and conversions share. It runs when the
      * operator is {@link #run} or {@link #serve served}. If it converts, the CRDs refer to it, and the operator is ready only after
      * the API server has had an object converted.
+     *
+     * <p>On your own machine, set the variable {@code OPERATORLIB_WEBHOOK_URL}, for example to {@code https://127.0.0.1:9443}. The URL
+     * then replaces the Service of {@link ConversionServer#behindService}.
      */
     public Operator webhookServer(ConversionServer server) {
         return new Operator(parts.withConversion(server));
@@ -362,8 +365,8 @@ public final class Operator {
         var watched = InstallOptions.namespaces(System.getenv().getOrDefault(InstallSettings.NAMESPACES, ""));
         return (watched.isEmpty() ? parts : parts.withNamespaces(watched))
                 .withPort(InstallOptions.probePort(System.getenv(), parts.port()))
-                .withConversion(parts.conversion()
-                        .map(server -> server.port(InstallOptions.webhookPort(System.getenv(), server.port()))));
+                .withConversion(
+                        parts.conversion().map(server -> InstallOptions.webhookServer(System.getenv(), server)));
     }
 
     /**

@@ -40,8 +40,8 @@ record Store(List<Doc> backups) {
     /**
      * @param snapshots the newest first
      * @param laterChanges whether the newest snapshot may lack changes that a continuous backup has stored
-     * @param choices for each store with snapshots, the one with the newest first: its {@code newest} snapshot, and the {@code choice}
-     *     of a restore, which the program of an earlier release does not tell
+     * @param choices for each store with snapshots, the one with the newest first: its {@code newest} snapshot, and what
+     *     a restore would choose, which the program of an earlier release does not tell
      */
     record Listing(
             List<Doc> snapshots, List<Doc> periods, List<String> warnings, boolean laterChanges, List<Doc> choices) {}

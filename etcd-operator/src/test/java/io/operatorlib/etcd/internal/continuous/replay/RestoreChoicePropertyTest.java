@@ -26,45 +26,43 @@ final class RestoreChoicePropertyTest {
     @TempDir
     Path folder;
 
-    private StoreModel model;
-    private ModelFiles files;
-
     static LongStream seeds() {
         return Samples.seeds(1, Samples.size("operatorlib.stores", 12, 300));
-    }
-
-    private void generate(long seed) throws IOException {
-        model = StoreModel.generate(seed);
-        files = new ModelFiles(model, folder);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     void aNamedStateIsExactOrRefusedAndThePreviewSaysWhich(long seed) throws IOException {
-        generate(seed);
+        var model = StoreModel.generate(seed);
+        var files = new ModelFiles(model, folder);
         var random = new SplittableRandom(-seed);
         for (int backup = 0; backup < StoreModel.BACKUPS; backup++) {
             int revision = random.nextInt(1, StoreModel.REVISIONS);
             boolean usable = model.isUsableFor(backup);
             boolean timed = model.changes().stream().anyMatch(any -> any.after() <= revision && revision < any.last());
 
-            assertExact(replay(backup, "latest", false), model.latest(), usable);
-            assertExact(replay(backup, "" + revision, false), revision, usable);
+            assertExact(model, replay(files, backup, "latest", false), model.latest(), usable);
+            assertExact(model, replay(files, backup, "" + revision, false), revision, usable);
             assertExact(
-                    replay(backup, ModelFiles.timeOf(revision).plusSeconds(1).toString(), false),
+                    model,
+                    replay(
+                            files,
+                            backup,
+                            ModelFiles.timeOf(revision).plusSeconds(1).toString(),
+                            false),
                     revision,
                     usable && timed);
 
-            var withoutData = replay(backup, "latest", true);
+            var withoutData = replay(files, backup, "latest", true);
             if (withoutData.exitCode() == 0 && withoutData.number("revision") != model.latest()) {
                 assertThat(withoutData.text("warning")).contains("later data");
             }
 
-            var rebuilt = restore(backup, "fetch", List.of("--or-file", "--or-empty"));
+            var rebuilt = restore(files, backup, "fetch", List.of("--or-file", "--or-empty"));
             if (model.latest() == 0) {
                 assertThat(rebuilt.text("key")).startsWith("an empty database");
             } else {
-                assertExact(rebuilt, model.latest(), usable);
+                assertExact(model, rebuilt, model.latest(), usable);
             }
         }
     }
@@ -72,11 +70,12 @@ final class RestoreChoicePropertyTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void aRestoreWithoutAStateChoosesAsEarlierReleasesDo(long seed) throws IOException {
-        generate(seed);
+        var model = StoreModel.generate(seed);
+        var files = new ModelFiles(model, folder);
         for (int backup = 0; backup < StoreModel.BACKUPS; backup++) {
             String owner = "--owner=shop/" + backup;
             for (var options : List.of(List.of("--or-file"), List.of(owner), List.of(owner, "--scheduled"))) {
-                var restored = restore(backup, "fetch", options);
+                var restored = restore(files, backup, "fetch", options);
 
                 assertThat(Optional.of(restored)
                                 .filter(any -> any.exitCode() == 0)
@@ -88,7 +87,7 @@ final class RestoreChoicePropertyTest {
     }
 
     /** @param due whether a refusal is wrong if the store has the revision */
-    private void assertExact(Run restored, int revision, boolean due) throws IOException {
+    private void assertExact(StoreModel model, Run restored, int revision, boolean due) throws IOException {
         String story = "revision " + revision + " gave " + restored + " from " + model;
         if (restored.exitCode() != 0) {
             assertThat(due && model.reaches(revision)).as(story).isFalse();
@@ -111,26 +110,30 @@ final class RestoreChoicePropertyTest {
     }
 
     /** Also compares the result with the listing that the kubectl plugin shows before it. */
-    private Run replay(int backup, String to, boolean mayFallBack) throws IOException {
+    private Run replay(ModelFiles files, int backup, String to, boolean mayFallBack) throws IOException {
         var options = List.of("--to=" + to, "--owner=shop/" + backup, "--no-fallback=" + !mayFallBack);
-        var preview = run(backup, List.of("list", "--target=" + files.url()), options)
+        var preview = run(files, backup, List.of("list", "--target=" + files.url()), options)
                 .result()
                 .getAsJsonObject("choice");
-        var restored = restore(backup, "replay", options);
+        var restored = restore(files, backup, "replay", options);
         for (String field : List.of("revision", "reason")) {
             assertThat(preview.get(field))
-                    .as("%s: %s, and then %s from %s", options, preview, restored, model)
+                    .as("%s: %s, and then %s", options, preview, restored)
                     .isEqualTo(restored.result().get(field));
         }
         return restored;
     }
 
-    private Run restore(int backup, String command, List<String> options) throws IOException {
+    private Run restore(ModelFiles files, int backup, String command, List<String> options) throws IOException {
         Files.deleteIfExists(folder.resolve("restored"));
-        return run(backup, List.of(command, "--from=" + files.url(), "--into=" + folder.resolve("restored")), options);
+        return run(
+                files,
+                backup,
+                List.of(command, "--from=" + files.url(), "--into=" + folder.resolve("restored")),
+                options);
     }
 
-    private Run run(int backup, List<String> command, List<String> options) {
+    private Run run(ModelFiles files, int backup, List<String> command, List<String> options) {
         var words = new ArrayList<>(command);
         words.addAll(options);
         words.addAll(List.of("--cluster=shop/db", "--own=uid"));

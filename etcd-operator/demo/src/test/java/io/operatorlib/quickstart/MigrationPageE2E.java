@@ -112,6 +112,8 @@ class MigrationPageE2E {
                         command,
                         () -> kubectl.run(command.replace("=10m", "=30s")).exitCode() == 0,
                         () -> run(kubectl, "kubectl describe etcdbackups,etcdclusters"));
+            } else if (command.startsWith("kubectl get etcdbackup")) {
+                assertThat(run(kubectl, command)).as("the two revisions").isEqualTo("2 2");
             } else {
                 run(kubectl, command);
             }

@@ -51,8 +51,7 @@ final class BackupCommand extends ChangeCommand {
         var wait = new Wait(host, timeout);
         var stored = await(kubectl, wait, Resources.BACKUPS, written, current -> {
             var ready = current.condition("Ready");
-            boolean failing = current.is("status.phase", "Failing") || current.is("status.phase", "Suspended");
-            if (wait.lasts("failing", failing) || (failing && !PASSING.contains(ready.text("reason")))) {
+            if (hasFailed(current, wait)) {
                 throw giveUp(kubectl, written, Resources.describe(ready));
             }
             wait.show(Resources.describe(ready));
@@ -66,6 +65,13 @@ final class BackupCommand extends ChangeCommand {
         deleteEarlierCopies(kubectl, store);
         print(snapshot, List.of("Stored " + Store.describe(snapshot, host.now())));
         return 0;
+    }
+
+    /** Tells whether further waiting for an EtcdBackup is pointless. */
+    static boolean hasFailed(Doc backup, Wait wait) {
+        boolean failing = backup.is("status.phase", "Failing") || backup.is("status.phase", "Suspended");
+        return wait.lasts("failing", failing)
+                || (failing && !PASSING.contains(backup.condition("Ready").text("reason")));
     }
 
     /** Their snapshots stay, until the maximum age of a schedule is reached. */

@@ -40,18 +40,6 @@ abstract class ChangeCommand extends ClusterCommand {
         return true;
     }
 
-    final int printManifest(Doc manifest) {
-        print(manifest, manifest.toYaml().lines().toList());
-        return 0;
-    }
-
-    final void requireOperator(Kubectl kubectl) {
-        var operator = findOperator(kubectl);
-        if (operator.state() == OperatorPresence.State.Absent) {
-            throw new Failure(describeAbsence(kubectl, operator) + "\nNothing was changed.");
-        }
-    }
-
     static void requireActive(Doc cluster) {
         if (cluster.is("spec.paused", "true") || cluster.is("spec.size", "0")) {
             throw new Failure(cluster.name()
@@ -60,10 +48,6 @@ abstract class ChangeCommand extends ClusterCommand {
                             : " is paused: set spec.paused to false")
                     + " first. Nothing was changed.");
         }
-    }
-
-    private static String describeAbsence(Kubectl kubectl, OperatorPresence operator) {
-        return "no operator is observing: " + operator.message() + ". Check it with: " + operator.suggestCheck(kubectl);
     }
 
     /** @param goesOn what happens without the plugin, and how to follow or cancel it */

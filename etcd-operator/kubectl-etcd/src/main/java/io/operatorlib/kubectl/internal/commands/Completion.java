@@ -71,6 +71,7 @@ final class Completion {
                     kubectl.run("config", "get-contexts", "--output=name").lines();
                 case "NAMESPACE" -> kubectl.list("namespaces").stream().map(Doc::name);
                 case "CLUSTER" -> kubectl.list(Resources.CLUSTERS).stream().map(Doc::name);
+                case "STATEFULSET" -> kubectl.list("statefulsets").stream().map(Doc::name);
                 case "MEMBER" ->
                     kubectl.get(Resources.CLUSTERS, cluster).list("status.members").stream()
                             .map(member -> member.text("name"));

@@ -1,7 +1,5 @@
 package io.operatorlib.kubectl.internal.commands;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Interruption;
@@ -10,7 +8,6 @@ import io.operatorlib.kubectl.internal.io.PrivateFiles;
 import io.operatorlib.kubectl.internal.io.Text;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,10 +37,6 @@ final class CtlCommand extends ClusterCommand {
 
     /** After this time the temporary pod ends, even if the plugin was killed. */
     private static final Duration LONGEST_SESSION = Duration.ofHours(1);
-
-    /** The image has no sleep. This waits for connections that never come. */
-    private static final List<String> IDLE =
-            List.of("etcd", "gateway", "start", "--listen-addr=127.0.0.1:0", "--endpoints=127.0.0.1:2379");
 
     private static final Pattern FORWARDED = Pattern.compile("127\\.0\\.0\\.1:\\d+(?= -> )");
 
@@ -175,35 +168,16 @@ final class CtlCommand extends ClusterCommand {
         variables.add(Doc.NONE
                 .with("name", "ETCDCTL_PASSWORD")
                 .with("valueFrom.secretKeyRef", Map.of("name", user, "key", "password")));
-        // a quota may require requests and limits, and the nodes may have no room for those of another member
-        var resources = Doc.NONE
-                .with("requests", Map.of("cpu", "100m", "memory", "128Mi"))
-                .with("limits", Map.of("cpu", "500m", "memory", "512Mi"));
-        var container = etcd.only("name", "image", "imagePullPolicy", "securityContext", "terminationMessagePolicy")
-                .with("command", IDLE)
-                .with("env", variables)
-                .with("resources", resources)
-                .with("volumeMounts", certificatesAmong(etcd.list("volumeMounts")));
         return Doc.NONE
                 .with("metadata.labels", pod.at("metadata.labels"))
                 .with("metadata.annotations", cluster.at("spec.pod.annotations"))
                 .with(
                         "spec",
-                        pod.at("spec")
-                                .only(
-                                        "securityContext",
-                                        "imagePullSecrets",
-                                        "serviceAccountName",
-                                        "automountServiceAccountToken",
-                                        "enableServiceLinks",
-                                        "nodeSelector",
-                                        "tolerations",
-                                        "dnsPolicy",
-                                        "dnsConfig",
-                                        "runtimeClassName")
-                                .with("terminationGracePeriodSeconds", 1)
-                                .with("containers", List.of(container))
-                                .with("volumes", certificatesAmong(pod.list("spec.volumes"))));
+                        ClientPod.buildSpec(
+                                pod,
+                                etcd.with("env", variables)
+                                        .with("volumeMounts", certificatesAmong(etcd.list("volumeMounts"))),
+                                certificatesAmong(pod.list("spec.volumes"))));
     }
 
     /** The Secret of a declared user needs only a password. */
@@ -288,6 +262,6 @@ final class CtlCommand extends ClusterCommand {
         if (!value.exists()) {
             throw new Failure("there is no Secret " + name + " with the key " + key);
         }
-        return new String(Base64.getDecoder().decode(value.text()), UTF_8);
+        return value.decode();
     }
 }

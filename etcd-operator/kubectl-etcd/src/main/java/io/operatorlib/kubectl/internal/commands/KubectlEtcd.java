@@ -65,6 +65,7 @@ public final class KubectlEtcd {
                 .addSubcommand(new RequestCommand.Defragment(plugin))
                 .addSubcommand(new RequestCommand.MoveLeader(plugin))
                 .addSubcommand(new RequestCommand.Replace(plugin))
+                .addSubcommand(new MigrateCommand(plugin))
                 .addSubcommand(new CtlCommand(plugin, passedOn))
                 .addSubcommand(new ReportCommand(plugin));
         line.getCommandSpec().version(Plugin.describeVersion());

@@ -10,9 +10,11 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.ToNumberPolicy;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +151,25 @@ public record Doc(JsonElement json) {
         var copy = filter(any -> true);
         copy.json.getAsJsonObject().add(name, of(value).json);
         return copy;
+    }
+
+    /** A copy after a JSON merge patch: objects are merged, null removes a field, and other values replace it. */
+    public Doc merge(Doc patch) {
+        if (!patch.json.isJsonObject()) {
+            return patch;
+        }
+        var merged = filter(any -> true);
+        for (String name : patch.fields().keySet()) {
+            merged = patch.field(name).exists()
+                    ? merged.withField(name, field(name).merge(patch.field(name)))
+                    : merged.without(name);
+        }
+        return merged;
+    }
+
+    /** The text that a value in Base64 stands for, as in a Secret or in etcdctl's output. */
+    public String decode() {
+        return new String(Base64.getDecoder().decode(text()), StandardCharsets.UTF_8);
     }
 
     public Doc only(String... names) {

@@ -42,10 +42,17 @@ public record Kubectl(Host host, List<String> flags, String namespace) {
     }
 
     /** Fails on a field that the server does not know: an older CRD would drop it, and the object would mean something else. */
-    public Doc create(Doc object) {
+    public Doc create(Doc object, String... options) {
         return parse(call(
                 object.toString(),
-                List.of("create", "--filename=-", "--validate=strict", "--field-manager=" + MANAGER, "--output=json")));
+                join(
+                        List.of(
+                                "create",
+                                "--filename=-",
+                                "--validate=strict",
+                                "--field-manager=" + MANAGER,
+                                "--output=json"),
+                        List.of(options))));
     }
 
     public Doc patch(String resource, String name, Doc patch, String... options) {

@@ -1,0 +1,321 @@
+package io.operatorlib.kubectl.internal.commands;
+
+import com.google.gson.GsonBuilder;
+import io.operatorlib.kubectl.internal.io.Doc;
+import io.operatorlib.kubectl.internal.io.Failure;
+import io.operatorlib.kubectl.internal.io.Kubectl;
+import io.operatorlib.kubectl.internal.io.Text;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.YAMLException;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * Copies the etcd of a StatefulSet into a new EtcdCluster.
+ *
+ * <p><b>Flow.</b> Read the settings, check that no client writes, take a snapshot, create the cluster, compare, and clean up. A run
+ * that finds no EtcdCluster starts over. A run that finds one continues, with the state that its annotation records.
+ *
+ * <p><b>Guarantees.</b> The old cluster is only read. No EtcdCluster is ever deleted, because clients may have written to it.
+ *
+ * <p><b>Limits.</b> A write to the old cluster is noticed, but not prevented.
+ */
+@Command(name = "migrate", description = "Copy the etcd of a StatefulSet, such as Bitnami's, into a new EtcdCluster.")
+final class MigrateCommand extends Subcommand {
+    /** Stands for the snapshot's name until there is a snapshot. */
+    private static final String NO_SNAPSHOT = "00000000T000000.000Z-00000000.db";
+
+    /** The pod with etcdctl starts before the waits, and is needed after them. */
+    private static final Duration SPARE_TIME = Duration.ofMinutes(10);
+
+    @Parameters(
+            index = "0",
+            paramLabel = "STATEFULSET",
+            converter = Resources.Name.class,
+            description = "The old etcd. It is only read.")
+    String statefulSet = "";
+
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "NAME",
+            converter = Resources.Name.class,
+            description = "The name of the new EtcdCluster.")
+    String name = "";
+
+    @Option(names = "--dry-run", description = "Print the manifests, and do not apply them.")
+    boolean dryRun;
+
+    @Option(names = "--rehearse", description = "Make a trial copy while the applications go on writing.")
+    boolean rehearse;
+
+    @Option(names = "--check", description = "Only check that the old etcd has not changed since the migration.")
+    boolean check;
+
+    @Option(
+            names = "--spec",
+            paramLabel = "YAML",
+            converter = Edits.class,
+            description = "Fields to merge into the new spec, such as '{size: 3}'.")
+    Doc edits = Doc.NONE;
+
+    @Mixin
+    SourceAccess access = new SourceAccess();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = Wait.Limit.class,
+            description = "How long to wait. Default: 1h.")
+    Duration timeout = Duration.ofHours(1);
+
+    MigrateCommand(Plugin plugin) {
+        super(plugin);
+    }
+
+    /** Reads a merge patch in YAML or JSON. */
+    static final class Edits implements CommandLine.ITypeConverter<Doc> {
+        @Override
+        public Doc convert(String text) {
+            String advice = "write fields of the spec, such as '{size: 3}'";
+            try {
+                if (new Yaml().load(text) instanceof Map<?, ?> fields) {
+                    return new Doc(new GsonBuilder().serializeNulls().create().toJsonTree(fields));
+                }
+            } catch (YAMLException e) {
+                throw new TypeConversionException(advice + ": " + e.getMessage());
+            }
+            throw new TypeConversionException(advice);
+        }
+    }
+
+    @Override
+    int execute() {
+        if (check && (dryRun || rehearse)) {
+            terminal.tell("error: --check cannot be combined with --dry-run or --rehearse");
+            return ExitCode.USAGE;
+        }
+        var source = SourceStatefulSet.read(plugin.kubectl(), statefulSet);
+        var kubectl = source.kubectl();
+        var objects = new MigrationObjects(kubectl, source, name);
+        var present = dryRun ? Doc.NONE : findEarlierRun(kubectl);
+        if (!dryRun && !check) {
+            requireOperator(kubectl);
+        }
+        var client = access.buildPod(source);
+        var wait = new Wait(host, timeout);
+        wait.show("Connecting to " + access.findEndpoint(source));
+        try (var job = new TemporaryJob(kubectl, source.object(), "migrate")) {
+            var pod = job.run(client, source.container().text("name"), "running", timeout.plus(SPARE_TIME));
+            var etcd = new SourceEtcd(source, pod, access.describeLogin(source));
+            if (check) {
+                if (objects.isUnfinished(present)) {
+                    throw new Failure("the migration to " + name + " is not complete. Run the command without --check");
+                }
+                print(MigrationObjects.readOrigin(present), List.of(compare(kubectl, etcd, present)));
+                return 0;
+            }
+            if (present.exists()) {
+                terminal.tell("Continuing with the EtcdCluster " + name + " of an earlier run."
+                        + (edits.exists() ? " Its spec stays, whatever --spec says." : ""));
+                return finish(objects, etcd, present, wait);
+            }
+            var plan = new MigrationPlan(source, access, name, etcd.version(), edits);
+            terminal.tell("Not carried over:\n  " + String.join("\n  ", plan.omitted()));
+            var preparations = objects.buildPreparations(plan, access);
+            objects.requireFreeNames(preparations);
+            var draft = objects.buildCluster(plan.spec(), NO_SNAPSHOT);
+            validate(kubectl, draft);
+            return dryRun
+                    ? printDraft(preparations, draft)
+                    : finish(objects, etcd, begin(objects, etcd, plan.spec(), preparations, wait), wait);
+        }
+    }
+
+    private Doc findEarlierRun(Kubectl kubectl) {
+        var cluster = kubectl.get(Resources.CLUSTERS, name);
+        if (!cluster.exists()) {
+            if (check) {
+                throw new Failure("there is no EtcdCluster " + name + ". To migrate, run the command without --check");
+            }
+            return cluster;
+        }
+        var origin = MigrationObjects.readOrigin(cluster);
+        if (cluster.has("metadata.deletionTimestamp")) {
+            throw new Failure("the EtcdCluster " + name + " is being deleted. Run the command again when it is gone");
+        }
+        if (!origin.is("statefulSet", statefulSet)) {
+            throw new Failure("the EtcdCluster " + name + " exists, and has no record of a migration from "
+                    + statefulSet + ". Choose another name with --to");
+        }
+        if (origin.is("rehearsal", "true") != rehearse) {
+            throw new Failure("the EtcdCluster " + name
+                    + (rehearse
+                            ? " is from a real migration. Rehearse with another name in --to"
+                            : " is from a rehearsal. Delete it first: " + suggestDeletion(kubectl)));
+        }
+        return cluster;
+    }
+
+    /** Finds a mistake in the spec before the time for a snapshot is spent. */
+    private static void validate(Kubectl kubectl, Doc draft) {
+        try {
+            kubectl.create(draft, "--dry-run=server");
+        } catch (Failure e) {
+            throw e.isRefusal() && !e.isForbidden()
+                    ? new Failure(e.text() + "\nCorrect the new EtcdCluster with --spec or --to.")
+                    : e;
+        }
+    }
+
+    private int printDraft(List<Doc> preparations, Doc cluster) {
+        var secrets =
+                preparations.stream().filter(any -> any.is("kind", "Secret")).toList();
+        if (!secrets.isEmpty()) {
+            terminal.tell("Not shown: the copied Secrets " + Resources.names(secrets));
+        }
+        var shown = Stream.concat(preparations.stream().filter(any -> !secrets.contains(any)), Stream.of(cluster))
+                .toList();
+        return printManifest(
+                Doc.NONE.with("apiVersion", "v1").with("kind", "List").with("items", shown));
+    }
+
+    /** Takes the snapshot, and returns the EtcdCluster that restores it. */
+    private Doc begin(MigrationObjects objects, SourceEtcd etcd, Doc spec, List<Doc> preparations, Wait wait) {
+        var kubectl = objects.kubectl();
+        objects.awaitEarlierCluster(wait);
+        if (!rehearse) {
+            etcd.awaitQuiet(wait);
+        }
+        var before = etcd.readState();
+        aftermath = statefulSet + " was only read. Run the command again to start over.\n  To give up: "
+                + objects.suggestCleanup();
+        wait.show("Taking a snapshot of etcd " + etcd.version());
+        objects.create(preparations, wait);
+        var snapshot = await(
+                        kubectl,
+                        wait,
+                        Resources.BACKUPS,
+                        objects.temporaryName(),
+                        backup -> BackupCommand.hasFailed(backup, wait),
+                        backup -> backup.has("status.snapshot"))
+                .at("status.snapshot");
+        if (!snapshot.is("verified", "true")) {
+            throw new Failure("the snapshot is not verified: " + snapshot.text("verification"));
+        }
+        var origin = before.with("revision", snapshot.number("revision"))
+                .with("statefulSet", statefulSet)
+                .with("rehearsal", rehearse);
+        if (!rehearse) {
+            etcd.findChange(origin, etcd.readState()).ifPresent(change -> {
+                throw new Failure(describeLateChange(change) + " Stop all applications that write.");
+            });
+        }
+        aftermath = describeContinuation(objects);
+        wait.show("Creating the EtcdCluster " + name + " from revision " + snapshot.text("revision") + " ("
+                + Text.size(snapshot.number("sizeBytes")) + ", verified)");
+        return kubectl.create(MigrationObjects.withOrigin(
+                objects.buildCluster(spec, snapshot.text("key").replaceFirst(".*/", "")), origin));
+    }
+
+    private int finish(MigrationObjects objects, SourceEtcd etcd, Doc created, Wait wait) {
+        var kubectl = objects.kubectl();
+        aftermath = objects.isUnfinished(created) ? describeContinuation(objects) : "";
+        var cluster = await(
+                kubectl,
+                wait,
+                Resources.CLUSTERS,
+                name,
+                current -> isBlocked(current, wait),
+                current -> !objects.isClaimMounted(current));
+        if (!cluster.is("metadata.uid", created.text("metadata.uid"))) {
+            aftermath = "";
+            throw new Failure("the EtcdCluster " + name + " was replaced by another one");
+        }
+        if (!rehearse) {
+            wait.show(compare(kubectl, etcd, created));
+        }
+        var spec = cluster.at("spec");
+        if (objects.isUnfinished(cluster)) {
+            kubectl.patch(Resources.CLUSTERS, name, Doc.NONE.with("spec.restoreFrom", Doc.NONE));
+            spec = spec.without("restoreFrom");
+        }
+        objects.deleteTemporary();
+        terminal.tell(
+                rehearse
+                        ? "The rehearsal is complete. " + name
+                                + " lacks later writes, so delete it before the migration: " + suggestDeletion(kubectl)
+                        : "Migrated " + statefulSet + " to " + name + ". "
+                                + MigrationAdvice.describeNextSteps(objects, access, cluster));
+        return printManifest(Resources.manifest("EtcdCluster", cluster, name, spec));
+    }
+
+    private static boolean isBlocked(Doc cluster, Wait wait) {
+        return cluster.condition("SpecAccepted").is("status", "False")
+                || wait.lasts("blocked", cluster.condition("Progressing").is("status", "False"));
+    }
+
+    /** Shows the condition {@code Ready} of a resource until it is true and the resource is complete. */
+    private Doc await(
+            Kubectl kubectl,
+            Wait wait,
+            String resource,
+            String object,
+            Predicate<Doc> hasFailed,
+            Predicate<Doc> isComplete) {
+        return wait.until(() -> kubectl.get(resource, object), current -> {
+            if (!current.exists()) {
+                throw new Failure(object + " was deleted");
+            }
+            if (wait.lasts("unseen", !current.isObserved())) {
+                throw new Failure("no operator has reacted. Check it with: "
+                        + findOperator(kubectl).suggestCheck(kubectl));
+            }
+            var ready = current.condition("Ready");
+            if (!current.isObserved() || !ready.exists()) {
+                return false;
+            }
+            if (hasFailed.test(current)) {
+                throw new Failure(
+                        "the " + current.text("kind") + " " + object + " reports " + Resources.describe(ready));
+            }
+            wait.show(ready.text("reason"), Resources.describe(ready));
+            return ready.is("status", "True") && isComplete.test(current);
+        });
+    }
+
+    /** Fails if the old cluster has changed since the snapshot, and otherwise returns a sentence that says so. */
+    private String compare(Kubectl kubectl, SourceEtcd etcd, Doc cluster) {
+        var origin = MigrationObjects.readOrigin(cluster);
+        etcd.findChange(origin, etcd.readState()).ifPresent(change -> {
+            aftermath = "Stop the client. If applications already write to " + name + ", copy the changes yourself.\n"
+                    + "Otherwise delete " + name + ", and migrate again: " + suggestDeletion(kubectl);
+            throw new Failure(describeLateChange(change) + " " + name + " lacks these changes.");
+        });
+        return "No client has written to " + statefulSet + " since the snapshot of revision " + origin.text("revision");
+    }
+
+    private String describeLateChange(String change) {
+        return statefulSet + " has changed since the snapshot: " + change + ".";
+    }
+
+    private String describeContinuation(MigrationObjects objects) {
+        return statefulSet + " was only read. Do not use " + name
+                + " yet: run the command again to continue.\n  To give up: " + suggestDeletion(objects.kubectl())
+                + "\n              " + objects.suggestCleanup();
+    }
+
+    private String suggestDeletion(Kubectl kubectl) {
+        return kubectl.suggest("delete", "etcdcluster", name);
+    }
+}

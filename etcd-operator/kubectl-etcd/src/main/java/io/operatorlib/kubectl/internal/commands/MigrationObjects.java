@@ -1,0 +1,211 @@
+package io.operatorlib.kubectl.internal.commands;
+
+import io.operatorlib.kubectl.internal.io.Doc;
+import io.operatorlib.kubectl.internal.io.Failure;
+import io.operatorlib.kubectl.internal.io.Kubectl;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The objects that a migration creates. Their names are fixed, so that the next run finds them. An object is deleted only if it has
+ * the migration's label.
+ *
+ * @param name that of the new EtcdCluster
+ */
+record MigrationObjects(Kubectl kubectl, SourceStatefulSet source, String name) {
+    private static final String LABEL = Resources.GROUP + "/migration";
+
+    /** On the EtcdCluster: the StatefulSet's name, its state in the snapshot, and whether that was a rehearsal, as JSON. */
+    private static final String ORIGIN = Resources.GROUP + "/migrated-from";
+
+    private static final String CLAIMS = "persistentvolumeclaims";
+
+    /** Names the snapshot's folder on the volume. */
+    private static final String FOLDER = "migration-source";
+
+    /** That of the EtcdBackup and of its claim. */
+    String temporaryName() {
+        return name + "-migration";
+    }
+
+    /** The Secrets, the claim and the EtcdBackup, in the order of their creation. */
+    List<Doc> buildPreparations(MigrationPlan plan, SourceAccess access) {
+        var objects = new ArrayList<Doc>();
+        plan.secrets()
+                .forEach((secret, data) ->
+                        objects.add(buildCore("Secret", secret).with("data", data)));
+        var spec = plan.spec();
+        var storage = spec.at("storage.persistent");
+        if (!storage.has("size") || spec.has("restoreFrom")) {
+            throw new Failure("--spec must neither remove storage.persistent nor set restoreFrom");
+        }
+        objects.add(buildCore("PersistentVolumeClaim", temporaryName())
+                .with(
+                        "spec",
+                        storage.only("storageClassName")
+                                .with("accessModes", List.of("ReadWriteOnce"))
+                                .with("resources.requests.storage", storage.at("size"))));
+        var pod = spec.at("pod")
+                .only("labels", "annotations", "imagePullSecrets", "ids")
+                .merge(Doc.NONE.with("labels", source.clientLabels()));
+        var placement = spec.at("scheduling").only("nodeSelector", "tolerations");
+        var backup = spec.only("userSecret")
+                .with("cluster", FOLDER)
+                .with("endpoints", List.of(access.findEndpoint(source)))
+                .with("volume.claimName", temporaryName())
+                .with("pod", placement.fields().isEmpty() ? pod : pod.with("template.spec", placement));
+        objects.add(Resources.manifest(
+                "EtcdBackup",
+                source.object(),
+                temporaryName(),
+                access.tlsSecret.isEmpty() ? backup : backup.with("clientTlsSecret", access.tlsSecret)));
+        return objects.stream()
+                .map(object -> object.with("metadata.labels", Map.of(LABEL, name)))
+                .toList();
+    }
+
+    Doc buildCore(String kind, String objectName) {
+        return Doc.NONE
+                .with("apiVersion", "v1")
+                .with("kind", kind)
+                .with("metadata.name", objectName)
+                .with("metadata.namespace", kubectl.namespace());
+    }
+
+    Doc buildCluster(Doc spec, String snapshot) {
+        return Resources.manifest("EtcdCluster", source.object(), name, spec)
+                .with(
+                        "spec.restoreFrom",
+                        Doc.NONE
+                                .with("cluster", FOLDER)
+                                .with("snapshot", snapshot)
+                                .with("volume.claimName", temporaryName()));
+    }
+
+    static Doc withOrigin(Doc cluster, Doc origin) {
+        return cluster.with("metadata.annotations", Map.of(ORIGIN, origin.toString()));
+    }
+
+    static Doc readOrigin(Doc cluster) {
+        return Doc.parse(cluster.at("metadata.annotations").field(ORIGIN).text());
+    }
+
+    /** Refuses a name that is taken, or with which clients of the old cluster would reach the new members. */
+    void requireFreeNames(List<Doc> preparations) {
+        for (var object : preparations) {
+            var present = kubectl.get(findResource(object), object.name());
+            if (present.exists() && !isOwn(present)) {
+                throw nameTaken(object.text("kind"), object.name());
+            }
+        }
+        for (String service : List.of(name, name + "-client")) {
+            var present = kubectl.get("services", service);
+            if (present.exists() && !present.is("metadata.labels.etcd_cluster", name)) {
+                throw nameTaken("Service", service);
+            }
+        }
+        var labels = Doc.of(Map.of(
+                "app",
+                "etcd",
+                "etcd_cluster",
+                name,
+                "app.kubernetes.io/name",
+                "etcd",
+                "app.kubernetes.io/instance",
+                name,
+                "app.kubernetes.io/component",
+                "member"));
+        for (var service : source.listServices()) {
+            if (SourceStatefulSet.selects(service.at("spec.selector"), labels)) {
+                throw new Failure("the Service " + service.name()
+                        + " would also lead to the new members, because it selects " + service.at("spec.selector")
+                        + ". Add a label that only the old pods have to its selector. If the selector has the name "
+                        + name + ", another --to is enough");
+            }
+        }
+    }
+
+    private static Failure nameTaken(String kind, String taken) {
+        return new Failure("the " + kind + " " + taken
+                + " exists, and the migration needs its name. Choose another name with --to");
+    }
+
+    /** A new EtcdCluster would adopt the pods and volumes of an earlier one, instead of restoring the snapshot. */
+    void awaitEarlierCluster(Wait wait) {
+        wait.until(
+                () -> Doc.of(Stream.of("pods", CLAIMS, "configmaps")
+                        .flatMap(resource -> kubectl.list(resource, "--selector=etcd_cluster=" + name).stream())
+                        .toList()),
+                found -> {
+                    var left = found.items();
+                    boolean kept = left.stream()
+                            .anyMatch(
+                                    any -> any.list("metadata.ownerReferences").isEmpty()
+                                            && !any.has("metadata.deletionTimestamp"));
+                    if (kept || wait.lasts("earlier", !left.isEmpty())) {
+                        throw new Failure("an earlier EtcdCluster " + name
+                                + " has left objects that the new one would adopt. Choose another name with --to, or delete them. To list them: "
+                                + kubectl.suggest("get", "pods,pvc,configmaps", "-l", "etcd_cluster=" + name));
+                    }
+                    if (!left.isEmpty()) {
+                        wait.show("Waiting until the earlier EtcdCluster " + name + " is gone");
+                    }
+                    return left.isEmpty();
+                });
+    }
+
+    /** Replaces those of an earlier run, whose password or snapshot may be out of date. */
+    void create(List<Doc> preparations, Wait wait) {
+        preparations.forEach(object -> deleteOwn(findResource(object), object.name()));
+        for (var object : preparations) {
+            wait.until(() -> kubectl.get(findResource(object), object.name()), present -> {
+                if (present.exists()) {
+                    wait.show("Waiting until the " + object.text("kind") + " " + object.name()
+                            + " of an earlier run is gone");
+                }
+                return !present.exists();
+            });
+            kubectl.create(object);
+        }
+    }
+
+    /** The operator restarts the member that has restored the snapshot, to unmount the claim. */
+    boolean isClaimMounted(Doc cluster) {
+        return Resources.memberPods(kubectl, cluster).stream()
+                .anyMatch(pod -> pod.find("spec.volumes", "persistentVolumeClaim.claimName", temporaryName())
+                        .exists());
+    }
+
+    /** A {@code restoreFrom} that the user has set since is not the migration's. */
+    boolean isUnfinished(Doc cluster) {
+        return cluster.is("spec.restoreFrom.volume.claimName", temporaryName());
+    }
+
+    void deleteTemporary() {
+        deleteOwn(Resources.BACKUPS, temporaryName());
+        deleteOwn(CLAIMS, temporaryName());
+    }
+
+    String suggestCleanup() {
+        return kubectl.suggest("delete", "etcdbackups,pvc,secrets", "-l", LABEL + "=" + name);
+    }
+
+    private void deleteOwn(String resource, String objectName) {
+        if (isOwn(kubectl.get(resource, objectName))) {
+            kubectl.delete(resource, objectName);
+        }
+    }
+
+    private boolean isOwn(Doc object) {
+        return object.at("metadata.labels").field(LABEL).text().equals(name);
+    }
+
+    private static String findResource(Doc object) {
+        return object.is("kind", "EtcdBackup")
+                ? Resources.BACKUPS
+                : object.text("kind").toLowerCase(Locale.ROOT) + "s";
+    }
+}

@@ -1,0 +1,114 @@
+package io.operatorlib.kubectl.internal.commands;
+
+import io.operatorlib.kubectl.internal.io.Doc;
+import io.operatorlib.kubectl.internal.io.Failure;
+import io.operatorlib.kubectl.internal.io.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** The options that say how a migration connects to the old etcd. */
+final class SourceAccess {
+    private static final String TLS_FOLDER = "/etc/etcd-client";
+
+    /** etcdctl's variables, and the keys of an EtcdBackup's {@code clientTlsSecret}. */
+    private static final Map<String, String> TLS_KEYS = Map.of(
+            "ETCDCTL_CERT",
+            "etcd-client.crt",
+            "ETCDCTL_KEY",
+            "etcd-client.key",
+            "ETCDCTL_CACERT",
+            "etcd-client-ca.crt");
+
+    @Option(
+            names = "--user-secret",
+            paramLabel = "NAME",
+            converter = Resources.Name.class,
+            description =
+                    "A Secret with the username and password of a user with the root role. Default: root's password in the StatefulSet.")
+    String userSecret = "";
+
+    @Option(
+            names = "--tls-secret",
+            paramLabel = "NAME",
+            converter = Resources.Name.class,
+            description = "For TLS: a Secret with etcd-client.crt, etcd-client.key and etcd-client-ca.crt.")
+    String tlsSecret = "";
+
+    String findEndpoint(SourceStatefulSet source) {
+        String endpoint = source.findEndpoint();
+        if (endpoint.startsWith("https:") && tlsSecret.isEmpty()) {
+            throw new Failure(
+                    source.name()
+                            + (source.settings().isOn("auto-tls")
+                                    ? " has self-signed certificates, which a backup cannot verify. Run etcdctl snapshot save, and restore that file with spec.restoreFrom.file"
+                                    : " uses TLS. Add --tls-secret with a Secret that has the keys etcd-client.crt, etcd-client.key and etcd-client-ca.crt"));
+        }
+        return tlsSecret.isEmpty() ? endpoint : endpoint.replace("http:", "https:");
+    }
+
+    /** Tells how the plugin logs in, and how to change that. */
+    String describeLogin(SourceStatefulSet source) {
+        var password = source.findPassword();
+        String secret = Text.or(userSecret, password.text("valueFrom.secretKeyRef.name"));
+        String origin = secret.isEmpty() ? "ETCD_ROOT_PASSWORD" : "the Secret " + secret;
+        return (secret.isEmpty() && !password.exists()
+                        ? "The StatefulSet has no password"
+                        : "The password is from " + origin)
+                + ". If etcd refuses the login, use --user-secret with a Secret that has the keys username and password.";
+    }
+
+    /** The template of a pod whose etcdctl is connected to the old etcd. */
+    Doc buildPod(SourceStatefulSet source) {
+        var variables = new ArrayList<Doc>();
+        variables.add(variable("ETCDCTL_ENDPOINTS", findEndpoint(source)));
+        var password = source.findPassword();
+        if (!userSecret.isEmpty()) {
+            Map.of("ETCDCTL_USER", "username", "ETCDCTL_PASSWORD", "password")
+                    .forEach((name, key) -> variables.add(Doc.NONE
+                            .with("name", name)
+                            .with("valueFrom.secretKeyRef", requireKey(source, userSecret, key))));
+        } else if (password.exists()) {
+            variables.add(variable("ETCDCTL_USER", "root"));
+            variables.add(password.with("name", "ETCDCTL_PASSWORD"));
+        }
+        var mounts = new ArrayList<Doc>();
+        var volumes = new ArrayList<Doc>();
+        if (!tlsSecret.isEmpty()) {
+            TLS_KEYS.values().forEach(key -> requireKey(source, tlsSecret, key));
+            TLS_KEYS.forEach((name, key) -> variables.add(variable(name, TLS_FOLDER + "/" + key)));
+            mounts.add(Doc.NONE.with("name", "tls").with("mountPath", TLS_FOLDER));
+            volumes.add(Doc.NONE.with("name", "tls").with("secret.secretName", tlsSecret));
+        }
+        // the image may be gone from its registry, as Bitnami's are, but the member's node still has it
+        var node = Map.of(
+                "key",
+                "metadata.name",
+                "operator",
+                "In",
+                "values",
+                List.of(source.pod().text("spec.nodeName")));
+        var container = source.container()
+                .with("imagePullPolicy", "IfNotPresent")
+                .with("env", variables)
+                .with("volumeMounts", mounts);
+        return Doc.NONE
+                .with("metadata.labels", source.clientLabels())
+                .with("spec", ClientPod.buildSpec(source.pod(), container, volumes))
+                .with(
+                        "spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution",
+                        List.of(Doc.NONE.with("weight", 100).with("preference.matchFields", List.of(node))));
+    }
+
+    private static Doc variable(String name, String value) {
+        return Doc.NONE.with("name", name).with("value", value);
+    }
+
+    /** A pod would wait for a missing key without end. */
+    private static Doc requireKey(SourceStatefulSet source, String secret, String key) {
+        var reference = Doc.NONE.with("name", secret).with("key", key);
+        SourceSettings.readKey(source.kubectl(), "secrets", reference);
+        return reference;
+    }
+}

@@ -1,0 +1,135 @@
+package io.operatorlib.kubectl.internal.commands;
+
+import io.operatorlib.kubectl.internal.io.Doc;
+import io.operatorlib.kubectl.internal.io.Failure;
+import io.operatorlib.kubectl.internal.io.Kubectl;
+import io.operatorlib.kubectl.internal.io.Text;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The StatefulSet from which a migration reads.
+ *
+ * @param pod a ready member. Its settings count, because the template may have edits that were never rolled out
+ * @param container etcd's container in that pod
+ */
+record SourceStatefulSet(Kubectl kubectl, Doc object, Doc pod, Doc container, SourceSettings settings) {
+    static SourceStatefulSet read(Kubectl given, String name) {
+        var object = given.get("statefulsets", name);
+        if (!object.exists()) {
+            throw new Failure("there is no StatefulSet " + name + " in the namespace "
+                    + Text.or(given.namespace(), "of the context") + ". To list all: "
+                    + given.in("").suggest("get", "statefulsets", "-A"));
+        }
+        var kubectl = given.in(object.text("metadata.namespace"));
+        var pod = kubectl.list("pods").stream()
+                .filter(any -> any.find("metadata.ownerReferences", "uid", object.text("metadata.uid"))
+                        .exists())
+                .filter(Resources::isReady)
+                .min(Comparator.comparing(Doc::name))
+                .orElseThrow(() -> new Failure("the StatefulSet " + name
+                        + " has no ready pod. Stop only the applications: etcd must keep running"));
+        var declared = object.list("spec.template.spec.containers");
+        var container = pod.find(
+                "spec.containers",
+                "name",
+                declared.size() == 1 ? declared.get(0).text("name") : "etcd");
+        if (!container.exists()) {
+            throw new Failure("the StatefulSet " + name
+                    + " has several containers, and none is named etcd. Check its name, or migrate with manifests");
+        }
+        return new SourceStatefulSet(kubectl, object, pod, container, SourceSettings.read(kubectl, pod, container));
+    }
+
+    String name() {
+        return object.name();
+    }
+
+    /** The member's own DNS name if it advertises one, because its certificate is valid for that. Otherwise the pod's address. */
+    String findEndpoint() {
+        String address = pod.text("status.podIP");
+        String listening = listUrls("listen-client-urls")
+                .filter(url -> url.matches("https?://(?!localhost:|127\\.0\\.0\\.1:).*:\\d+"))
+                .findFirst()
+                .orElse("http://:2379");
+        return listUrls("advertise-client-urls")
+                .filter(url -> url.contains("://" + pod.name() + "."))
+                .findFirst()
+                .orElse(listening.replaceFirst(
+                        "//.*:", "//" + (address.contains(":") ? "[" + address + "]" : address) + ":"));
+    }
+
+    private Stream<String> listUrls(String setting) {
+        return Stream.of(settings.get(setting).split(","));
+    }
+
+    /** The network policy of Bitnami's chart admits pods with this label. */
+    Map<String, String> clientLabels() {
+        return Map.of(name() + "-client", "true");
+    }
+
+    /** The source of root's password, in the form of a container's variable; {@link Doc#NONE} if the pod has none. */
+    Doc findPassword() {
+        String file = settings.get("root-password-file");
+        var secret = file.isEmpty() ? settings.secrets().getOrDefault("root-password", Doc.NONE) : findSecretKey(file);
+        if (secret.exists()) {
+            return Doc.NONE.with("valueFrom.secretKeyRef", secret);
+        }
+        String literal = settings.get("root-password");
+        return literal.isEmpty() ? Doc.NONE : Doc.NONE.with("value", literal.replace("$", "$$"));
+    }
+
+    /** The name and the key of the Secret that is mounted as a file; {@link Doc#NONE} if the file comes from elsewhere. */
+    Doc findSecretKey(String file) {
+        var mount = findMount(file);
+        var volume = pod.find("spec.volumes", "name", mount.text("name"));
+        String path = (mount.text("subPath") + file.substring(readFolder(mount).length())).replaceFirst("^/+", "");
+        var found = Doc.NONE;
+        for (var source : volume.has("secret") ? List.of(volume) : volume.list("projected.sources")) {
+            String name = Text.or(source.text("secret.secretName"), source.text("secret.name"));
+            String key = source.has("secret.items")
+                    ? source.find("secret.items", "path", path).text("key")
+                    : path;
+            if (!name.isEmpty()
+                    && kubectl.get("secrets", name).at("data").field(key).exists()) {
+                found = Doc.NONE.with("name", name).with("key", key);
+            }
+        }
+        return found;
+    }
+
+    /** The claim with the data, which may have grown beyond its template; {@link Doc#NONE} if there is none. */
+    Doc findClaim() {
+        var templates = object.list("spec.volumeClaimTemplates");
+        String volume = templates.size() == 1
+                ? templates.get(0).name()
+                : findMount(settings.get("data-dir")).text("name");
+        String claim = pod.find("spec.volumes", "name", volume).text("persistentVolumeClaim.claimName");
+        return claim.isEmpty() ? Doc.NONE : kubectl.get("persistentvolumeclaims", claim);
+    }
+
+    private Doc findMount(String path) {
+        return container.list("volumeMounts").stream()
+                .filter(mount -> (path + "/").startsWith(readFolder(mount) + "/"))
+                .max(Comparator.comparing(mount -> readFolder(mount).length()))
+                .orElse(Doc.NONE);
+    }
+
+    private static String readFolder(Doc mount) {
+        return mount.text("mountPath").replaceFirst("/+$", "");
+    }
+
+    /** The Services that lead to the member. */
+    List<Doc> listServices() {
+        return kubectl.list("services").stream()
+                .filter(any -> selects(any.at("spec.selector"), pod.at("metadata.labels")))
+                .toList();
+    }
+
+    static boolean selects(Doc selector, Doc labels) {
+        return !selector.fields().isEmpty()
+                && labels.fields().entrySet().containsAll(selector.fields().entrySet());
+    }
+}

@@ -9,6 +9,7 @@ import io.etcd.jetcd.Client;
 import io.etcd.jetcd.auth.Permission;
 import io.etcd.jetcd.options.LeaseOption;
 import io.etcd.jetcd.options.PutOption;
+import io.operatorlib.quickstart.plugin.PluginUser;
 import io.operatorlib.testing.cluster.Kubectl;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /**
  * Runs the commands of the page on migrating from the Bitnami chart. The source is a StatefulSet of real etcd with the
@@ -80,21 +83,72 @@ class MigrationPageE2E {
                         - --listen-peer-urls=http://$(POD_IP):2380
                         - --advertise-client-urls=http://shop-etcd:2379
                         - --auth-token=jwt,priv-key=/etc/token/jwt-token.pem,sign-method=RS256,ttl=10m
-                      env: [{name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]
+                      env:
+                        - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+                        - {name: ETCD_ROOT_PASSWORD_FILE, value: /etc/token/etcd-root-password}
+                        - {name: ETCD_QUOTA_BACKEND_BYTES, value: "3000000000"}
+                        - {name: ETCD_AUTO_COMPACTION_RETENTION, value: 1h}
                       volumeMounts: [{name: data, mountPath: /var/lib/etcd}, {name: token, mountPath: /etc/token}]
                   volumes: [{name: data, emptyDir: {}}, {name: token, secret: {secretName: shop-etcd}}]
             """;
 
     private final SharedCluster shared;
-    private final EtcdAdmin admin;
 
     MigrationPageE2E(SharedCluster shared) {
         this.shared = shared;
-        this.admin = shared.namespace("migration");
+    }
+
+    @Test
+    @Slow
+    void thePluginMovesDataAndSettingsDespiteCtrlCAndNoticesALateWrite(@TempDir Path home) throws Exception {
+        var admin = shared.namespace("migration-plugin");
+        var user = new PluginUser(
+                List.of(Programs.kubectl().resolveSibling("")), shared.kubeconfig(), "migration-plugin", home);
+        String migrate = "migrate shop-etcd --to db";
+        admin.apply(SOURCE.formatted(PASSWORD, signingKey(), shared.newestEtcd()));
+        Await.until("the old etcd serves", () -> admin.serves("shop-etcd-0"));
+        String oldUrl = user.kubectl(
+                        "get pod shop-etcd-0 -n migration-plugin -o jsonpath=http://{.status.podIP}:2379", "")
+                .expect(0)
+                .out();
+        long lease = fill(oldUrl);
+        admin.apply(
+                "{apiVersion: v1, kind: Secret, metadata: {name: wrong}, stringData: {username: root, password: x}}");
+        assertThat(user.start(migrate + " --user-secret wrong").expect(1).err())
+                .contains("invalid user ID or password", "the Secret wrong");
+
+        var interrupted = user.start(migrate);
+        Await.until(
+                "the cluster is created",
+                () -> admin.cluster("db").isPresent()
+                        || !interrupted.child().process().isAlive());
+        Command.signal("INT", interrupted.child().process().pid());
+        assertThat(interrupted.expect(130).err()).contains("run the command again to continue");
+        user.run(migrate);
+
+        assertMigrated(admin.endpoints("db").get(0), lease);
+        assertThat(admin.pods("db").toString())
+                .contains("--quota-backend-bytes=3000000000", "--auto-compaction-retention=1h", "--auth-token=jwt");
+        try (var old = Client.builder()
+                .endpoints(oldUrl)
+                .user(ROOT)
+                .password(bytes(PASSWORD))
+                .build()) {
+            assertThat(old.getKVClient().get(KEY).get().getHeader().getRevision())
+                    .isEqualTo(2);
+            old.getLeaseClient().revoke(lease).get();
+            user.run(migrate + " --check");
+            old.getKVClient().put(bytes("/shop/late"), bytes("plums")).get();
+        }
+        assertThat(user.start(migrate + " --check").expect(1).err())
+                .contains("from 2 to 4, with writes to /shop/late.");
+        user.kubectl("delete statefulset shop-etcd -n migration-plugin", "").expect(0);
+        admin.delete("db");
     }
 
     @Test
     void keysLeasesUsersAndPermissionsArriveOnEveryMember(@TempDir Path folder) throws Exception {
+        var admin = shared.namespace("migration");
         var kubectl =
                 new Kubectl(Programs.kubectl(), Files.copy(shared.kubeconfig(), folder.resolve("config")), folder);
         run(kubectl, "kubectl config set-context --current --namespace=migration");

@@ -90,12 +90,23 @@ final class MigrateCommand extends Subcommand {
             String advice = "write fields of the spec, such as '{size: 3}'";
             try {
                 if (new Yaml().load(text) instanceof Map<?, ?> fields) {
-                    return new Doc(new GsonBuilder().serializeNulls().create().toJsonTree(fields));
+                    var edits =
+                            new Doc(new GsonBuilder().serializeNulls().create().toJsonTree(fields));
+                    if (hasJoinedValue(edits)) {
+                        throw new TypeConversionException(advice + ", with a space after each colon");
+                    }
+                    return edits;
                 }
             } catch (YAMLException e) {
                 throw new TypeConversionException(advice + ": " + e.getMessage());
             }
             throw new TypeConversionException(advice);
+        }
+
+        /** YAML reads {@code {size:3}} as a field named "size:3" without a value, which would change nothing. */
+        private static boolean hasJoinedValue(Doc edits) {
+            return edits.fields().entrySet().stream()
+                    .anyMatch(field -> field.getKey().matches(".*[:= ].*") || hasJoinedValue(field.getValue()));
         }
     }
 
@@ -122,7 +133,7 @@ final class MigrateCommand extends Subcommand {
                 if (objects.isUnfinished(present)) {
                     throw new Failure("the migration to " + name + " is not complete. Run the command without --check");
                 }
-                print(MigrationObjects.readOrigin(present), List.of(compare(kubectl, etcd, present)));
+                print(MigrationObjects.readOrigin(present), List.of(compare(objects, etcd, present)));
                 return 0;
             }
             if (present.exists()) {
@@ -217,9 +228,7 @@ final class MigrateCommand extends Subcommand {
                 .with("statefulSet", statefulSet)
                 .with("rehearsal", rehearse);
         if (!rehearse) {
-            etcd.findChange(origin, etcd.readState()).ifPresent(change -> {
-                throw new Failure(describeLateChange(change) + " Stop all applications that write.");
-            });
+            etcd.requireUnused(before, etcd.readState());
         }
         aftermath = describeContinuation(objects);
         wait.show("Creating the EtcdCluster " + name + " from revision " + snapshot.text("revision") + " ("
@@ -243,7 +252,7 @@ final class MigrateCommand extends Subcommand {
             throw new Failure("the EtcdCluster " + name + " was replaced by another one");
         }
         if (!rehearse) {
-            wait.show(compare(kubectl, etcd, created));
+            wait.show(compare(objects, etcd, created));
         }
         var spec = cluster.at("spec");
         if (objects.isUnfinished(cluster)) {
@@ -286,8 +295,10 @@ final class MigrateCommand extends Subcommand {
                 return false;
             }
             if (hasFailed.test(current)) {
-                throw new Failure(
-                        "the " + current.text("kind") + " " + object + " reports " + Resources.describe(ready));
+                throw new Failure("the " + current.text("kind") + " " + object + " reports " + Resources.describe(ready)
+                        + (resource.equals(Resources.CLUSTERS)
+                                ? "\nTo correct its spec: " + kubectl.suggest("edit", "etcdcluster", name)
+                                : ""));
             }
             wait.show(ready.text("reason"), Resources.describe(ready));
             return ready.is("status", "True") && isComplete.test(current);
@@ -295,18 +306,17 @@ final class MigrateCommand extends Subcommand {
     }
 
     /** Fails if the old cluster has changed since the snapshot, and otherwise returns a sentence that says so. */
-    private String compare(Kubectl kubectl, SourceEtcd etcd, Doc cluster) {
+    private String compare(MigrationObjects objects, SourceEtcd etcd, Doc cluster) {
         var origin = MigrationObjects.readOrigin(cluster);
         etcd.findChange(origin, etcd.readState()).ifPresent(change -> {
             aftermath = "Stop the client. If applications already write to " + name + ", copy the changes yourself.\n"
-                    + "Otherwise delete " + name + ", and migrate again: " + suggestDeletion(kubectl);
-            throw new Failure(describeLateChange(change) + " " + name + " lacks these changes.");
+                    + "Otherwise delete " + name + ", and migrate again"
+                    // a completed cluster is probably in use, so there is no command to paste
+                    + (objects.isUnfinished(cluster) ? ": " + suggestDeletion(objects.kubectl()) : ".");
+            throw new Failure(
+                    statefulSet + " has changed since the snapshot: " + change + ". " + name + " lacks these changes.");
         });
         return "No client has written to " + statefulSet + " since the snapshot of revision " + origin.text("revision");
-    }
-
-    private String describeLateChange(String change) {
-        return statefulSet + " has changed since the snapshot: " + change + ".";
     }
 
     private String describeContinuation(MigrationObjects objects) {

@@ -23,7 +23,7 @@ final class SourceEtcd {
     /** etcd rounds the remaining time down, and looks for expired leases twice a second. */
     private static final int EXPIRY_SECONDS = 3;
 
-    /** Each lease needs a call of kubectl. etcd lists those first that expire first. */
+    /** Each lease needs a call of kubectl. If one of the others expires later, the comparison tolerates that. */
     private static final int MOST_LEASES = 20;
 
     /** Enough to recognize an application. */
@@ -88,11 +88,7 @@ final class SourceEtcd {
                         .orElse(0);
         var expiredAt = host.now().plusSeconds(seconds);
         wait.until(this::readState, state -> {
-            findChange(before, state).ifPresent(change -> {
-                throw new Failure(
-                        source.name() + " is still in use: " + change
-                                + ".\nStop all applications that write, and run the command again. To try it while they run, add --rehearse.");
-            });
+            requireUnused(before, state);
             var now = host.now();
             if (!sessions.isEmpty()) {
                 wait.show("Waiting up to " + seconds + "s for leases to expire");
@@ -106,6 +102,14 @@ final class SourceEtcd {
                     .tell("warning: a client is still running, and renews the lease of "
                             + nameKeys(sessions.stream().flatMap(lease -> lease.list("keys").stream())));
         }
+    }
+
+    /** Fails if a client has written between two results of {@link #readState}. */
+    void requireUnused(Doc before, Doc after) {
+        findChange(before, after).ifPresent(change -> {
+            throw new Failure(source.name() + " is still in use: " + change + ".\n"
+                    + "Stop all applications that write, and run the command again. For a trial, add --rehearse.");
+        });
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,6 +35,12 @@ final class FakeHost implements Host {
 
     /** A pattern for the verb and the plural. */
     String forbidden = "";
+
+    /** Runs before and after each call of kubectl. */
+    Runnable aroundCall = () -> {};
+
+    /** Answers a command in a pod. */
+    Function<List<String>, Result> onExec = command -> new Result(0, "", "");
 
     Runnable onSleep = () -> {};
     Supplier<String> answer = () -> "";
@@ -154,7 +161,14 @@ final class FakeHost implements Host {
 
     @Override
     public Result run(List<String> command, String input) {
+        aroundCall.run();
         calls.add(command);
+        var result = command.contains("exec") ? onExec.apply(command) : serve(command, input);
+        aroundCall.run();
+        return result;
+    }
+
+    private Result serve(List<String> command, String input) {
         if (leaseRenewed) {
             set(LEASE, "spec.renewTime", serverTime.toString());
         }
@@ -173,7 +187,7 @@ final class FakeHost implements Host {
         Object output = switch (words.get(0)) {
             case "get" ->
                 key.contains("/") ? (get(key).exists() ? get(key) : "") : list(key, option(command, "--selector="));
-            case "create" -> create(key, given);
+            case "create" -> command.contains("--dry-run=server") ? given : create(key, given);
             case "delete" -> String.valueOf(objects.remove(key));
             case "patch" -> patch(key, command);
             case "logs" -> log;
@@ -225,11 +239,12 @@ final class FakeHost implements Host {
                             "metadata.managedFields",
                             List.of(Map.of("manager", Kubectl.MANAGER, "time", serverTime.toString())));
         }
+        var patch = Doc.parse(option(command, "--patch="));
+        if (!patch.has("spec.maintenance")) {
+            objects.put(key, get(key).merge(patch));
+        }
         String requests = "spec.maintenance.requests.";
-        Doc.parse(option(command, "--patch="))
-                .at(requests)
-                .fields()
-                .forEach((name, value) -> set(key, requests + name, value));
+        patch.at(requests).fields().forEach((name, value) -> set(key, requests + name, value));
         set(key, "metadata.generation", get(key).number("metadata.generation") + 1);
         return get(key);
     }
@@ -256,7 +271,8 @@ final class FakeHost implements Host {
 
     @Override
     public Background start(List<String> command) {
-        return new Background("Forwarding from 127.0.0.1:1 -> 2379", () -> {});
+        return new Background(
+                command.contains("exec") ? run(command, "").out() : "Forwarding from 127.0.0.1:1 -> 2379", () -> {});
     }
 
     @Override

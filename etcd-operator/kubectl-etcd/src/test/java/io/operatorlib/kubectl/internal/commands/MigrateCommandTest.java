@@ -1,0 +1,285 @@
+package io.operatorlib.kubectl.internal.commands;
+
+import static io.operatorlib.kubectl.internal.commands.FakeSource.BACKUP;
+import static io.operatorlib.kubectl.internal.commands.FakeSource.CLUSTER;
+import static io.operatorlib.kubectl.internal.commands.FakeSource.MIGRATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.kubectl.internal.io.Doc;
+import io.operatorlib.kubectl.internal.io.Interruption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MigrateCommandTest {
+    private final FakeHost host = new FakeHost();
+    private final FakeSource old = new FakeSource(host);
+
+    @Test
+    void theClusterRestoresTheNamedSnapshotAndOnlyItAndItsSecretRemain() {
+        var before = listObjects(host);
+
+        String screen = host.expect(0, MIGRATE);
+
+        assertThat(host.created.get(host.created.size() - 1).text("spec.restoreFrom.snapshot"))
+                .isEqualTo(FakeHost.SNAPSHOT);
+        assertCompleted(host, before);
+        assertThat(host.result()).startsWith("apiVersion").doesNotContain("restoreFrom");
+        assertThat(screen + host.calls).doesNotContain("hunter2", FakeSource.encode("hunter2"));
+        assertThat(PrintedCommand.find(host, screen, "Right before").runPlugin(0))
+                .contains("No client has written");
+        host.created.clear();
+        host.expect(0, MIGRATE);
+        assertThat(host.created).allMatch(object -> object.is("kind", "Job"));
+    }
+
+    @Test
+    void afterCtrlCBeforeOrAfterAnyCallTheNextRunCompletes() {
+        host.expect(0, MIGRATE);
+        for (int point = 0; point < 2 * host.calls.size(); point++) {
+            var other = new FakeHost();
+            var source = new FakeSource(other);
+            var before = listObjects(other);
+            var left = new AtomicInteger(point);
+            other.aroundCall = () -> {
+                if (left.getAndDecrement() == 0) {
+                    throw new Interruption();
+                }
+            };
+
+            String screen = other.expect(130, MIGRATE);
+
+            if (screen.contains("Nothing was changed")) {
+                assertThat(listObjects(other)).isEqualTo(before);
+            }
+            source.operate();
+            if (!other.get(CLUSTER).exists()) {
+                source.put("/makes-the-first-snapshot-stale");
+            }
+            other.expect(0, MIGRATE);
+            assertCompleted(other, before);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"statefulsets/old", BACKUP})
+    void aWriterIsNamedBeforeAClusterIsCreated(String since) {
+        writeOnceThereIs(since);
+        assertThat(host.expect(1, MIGRATE)).contains("old is still in use", "from 1 to 2", "/orders");
+        assertThat(host.get(CLUSTER).exists()).isFalse();
+
+        host.onSleep = old::operate;
+        host.expect(0, MIGRATE);
+    }
+
+    @Test
+    void aWriteDuringTheRestoreFailsEachRunUntilTheUserDeletesTheCopy() {
+        writeOnceThereIs(CLUSTER);
+        assertThat(host.expect(1, MIGRATE)).contains("/orders", "fresh lacks these changes");
+        host.onSleep = old::operate;
+        assertThat(host.expect(1, MIGRATE + " --check")).contains("not complete");
+
+        assertThat(PrintedCommand.find(host, host.expect(1, MIGRATE), "migrate again")
+                        .runKubectl("delete"))
+                .containsExactly(CLUSTER);
+
+        assertThat(host.expect(0, MIGRATE)).contains("snapshot of revision 2");
+    }
+
+    @Test
+    void aRehearsalToleratesWritesAndNeverPassesForTheMigration() {
+        writeOnceThereIs("statefulsets/old");
+        host.expect(0, MIGRATE + " --rehearse");
+        host.onSleep = old::operate;
+
+        assertThat(host.expect(1, MIGRATE + " --check")).contains("from a rehearsal");
+        PrintedCommand.find(host, host.expect(1, MIGRATE), "from a rehearsal").runKubectl("delete");
+        host.expect(0, MIGRATE);
+        assertThat(host.expect(1, MIGRATE + " --rehearse"))
+                .contains("real migration")
+                .doesNotContain("delete");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 27})
+    void theCheckTellsAnExpiredLeaseFromADeletion(long leaseOfDeletedKey) {
+        old.leases.put(27L, 3600);
+        host.expect(0, MIGRATE);
+        old.delete("/expired", 5);
+        host.expect(0, MIGRATE + " --check");
+
+        old.delete("/deleted", leaseOfDeletedKey);
+
+        assertThat(host.expect(1, MIGRATE + " --check"))
+                .contains("/deleted")
+                .doesNotContain("/expired", "kubectl delete");
+    }
+
+    @Test
+    void theCheckFailsForACompactedHistoryEditedUsersAndAnEmptiedCluster() {
+        old.put("/first");
+        host.expect(0, MIGRATE);
+        old.delete("/expired", 5);
+        old.compacted = true;
+        assertThat(host.expect(1, MIGRATE + " --check")).contains("history no longer shows");
+        old.authRevision++;
+        assertThat(host.expect(1, MIGRATE + " --check")).contains("users or roles");
+        new FakeSource(host).operate();
+        assertThat(host.expect(1, MIGRATE + " --check")).contains("data was replaced");
+    }
+
+    @Test
+    void theSnapshotWaitsForTheSessionOfAStoppedClient() {
+        old.leases.put(27L, 60);
+        var expiry = host.now().plusSeconds(60);
+        host.onSleep = () -> {
+            if (host.now().isAfter(expiry) && old.leases.remove(27L, 60)) {
+                old.delete("/session", 27);
+            }
+            old.operate();
+        };
+        assertThat(host.expect(0, MIGRATE)).contains("snapshot of revision 2").doesNotContain("warning");
+    }
+
+    @Test
+    void aRenewedLeaseIsAWarning() {
+        old.leases.put(27L, 60);
+        assertThat(host.expect(0, MIGRATE)).contains("renews the lease of /session");
+    }
+
+    @Test
+    void aWrongPasswordNamesItsSecretAndAnotherSecretIsUsedAsItIs() {
+        old.refusal = "etcdserver: authentication failed";
+        assertThat(runWithoutEffect(1, MIGRATE))
+                .contains(old.refusal, "the Secret old", "--user-secret")
+                .doesNotContain("level");
+        assertThat(runWithoutEffect(1, MIGRATE + " --user-secret mine")).contains("secrets/mine does not exist");
+
+        old.refusal = "";
+        host.add("secrets/mine", "{data: {username: YWJj, password: YWJj}}");
+        assertThat(host.expect(0, MIGRATE + " --user-secret mine"))
+                .contains("userSecret: mine", "--check --user-secret=mine");
+        assertThat(host.keys("secrets")).containsExactly("secrets/old", "secrets/mine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                CLUSTER,
+                BACKUP,
+                "secrets/fresh-root",
+                "persistentvolumeclaims/fresh-migration",
+                "services/fresh",
+                "services/fresh-client"
+            })
+    void anObjectOfSomebodyElseStays(String key) {
+        host.add(key, "{}");
+        assertThat(runWithoutEffect(1, MIGRATE)).contains(host.get(key).name() + " exists", "--to");
+    }
+
+    @Test
+    void retainedVolumesOfTheSameNameAreRefused() {
+        host.add("persistentvolumeclaims/fresh-a", "{metadata: {labels: {etcd_cluster: fresh}}}");
+        assertThat(runWithoutEffect(1, MIGRATE)).contains("would adopt");
+    }
+
+    @Test
+    void anOldServiceThatWouldSelectTheNewMembersIsRefused() {
+        host.set("services/old", "spec.selector", Map.of("app", "etcd"));
+        assertThat(runWithoutEffect(1, MIGRATE)).contains("Service old would also lead to the new members");
+    }
+
+    @Test
+    void anUnverifiedSnapshotIsNotRestored() {
+        host.onSleep = () -> {
+            old.operate();
+            host.objects.computeIfPresent(BACKUP, (key, backup) -> backup.with("status.snapshot.verified", false));
+        };
+        assertThat(host.expect(1, MIGRATE)).contains("not verified");
+        assertThat(host.get(CLUSTER).exists()).isFalse();
+    }
+
+    @Test
+    void aSpecThatTheOperatorRefusesCanBeCorrectedInPlace() {
+        host.onSleep = () -> {
+            old.operate();
+            if (host.get(CLUSTER).exists()) {
+                host.report(CLUSTER, "SpecAccepted", false, "SpecInvalid", "");
+                host.report(CLUSTER, "Ready", false, "SpecInvalid", "no such flag");
+            }
+        };
+        assertThat(PrintedCommand.find(host, host.expect(1, MIGRATE), "no such flag")
+                        .runKubectl("edit"))
+                .containsExactly(CLUSTER);
+
+        host.report(CLUSTER, "SpecAccepted", true, "", "");
+        host.onSleep = old::operate;
+        host.expect(0, MIGRATE);
+    }
+
+    @Test
+    void aDryRunShowsTheManifestsWithoutThePassword() {
+        assertThat(runWithoutEffect(0, MIGRATE + " --dry-run"))
+                .contains("kind: EtcdBackup", "kind: EtcdCluster", "http://[fd00::7]:2379")
+                .doesNotContain(FakeSource.encode("hunter2"));
+    }
+
+    @Test
+    void aMissingOperatorPodOrStatefulSetIsNamed() {
+        host.leaseRenewed = false;
+        assertThat(host.expect(1, MIGRATE)).contains("no operator is observing");
+        host.report("pods/old-0", "Ready", false, "", "");
+        assertThat(host.expect(1, MIGRATE)).contains("no ready pod");
+        assertThat(host.expect(1, "migrate other --to fresh")).contains("no StatefulSet other");
+        assertThat(host.created).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "migrate old",
+                "migrate --to fresh",
+                MIGRATE + " --check --rehearse",
+                MIGRATE + " --spec size=3",
+                MIGRATE + " --spec {",
+                MIGRATE + " --spec {size:3}"
+            })
+    void wrongArgumentsReachNoServer(String command) {
+        assertThat(host.expect(2, command)).startsWith("error: ");
+        assertThat(host.calls).isEmpty();
+    }
+
+    private void writeOnceThereIs(String key) {
+        host.onSleep = () -> {
+            old.operate();
+            if (host.get(key).exists()) {
+                old.put("/orders");
+            }
+        };
+    }
+
+    private String runWithoutEffect(int exitCode, String command) {
+        var before = listObjects(host);
+        String screen = host.expect(exitCode, command);
+        assertThat(listObjects(host)).isEqualTo(before);
+        return screen;
+    }
+
+    private static void assertCompleted(FakeHost host, Map<String, Doc> before) {
+        assertThat(listObjects(host))
+                .containsAllEntriesOf(before)
+                .containsKeys(CLUSTER, "secrets/fresh-root")
+                .hasSize(before.size() + 2);
+        assertThat(host.get(CLUSTER).has("spec.restoreFrom")).isFalse();
+    }
+
+    /** Without the Lease, and the pods that Kubernetes would delete with their Job. */
+    private static Map<String, Doc> listObjects(FakeHost host) {
+        var objects = new HashMap<>(host.objects);
+        objects.keySet().removeIf(key -> key.equals(FakeHost.LEASE) || key.startsWith("pods/old-migrate-"));
+        return objects;
+    }
+}

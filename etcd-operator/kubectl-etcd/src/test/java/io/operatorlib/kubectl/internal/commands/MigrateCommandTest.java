@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 class MigrateCommandTest {
     private final FakeHost host = new FakeHost();
@@ -37,6 +38,7 @@ class MigrateCommandTest {
     }
 
     @Test
+    @LargeOnly
     void afterCtrlCBeforeOrAfterAnyCallTheNextRunCompletes() {
         host.expect(0, MIGRATE);
         for (int point = 0; point < 2 * host.calls.size(); point++) {

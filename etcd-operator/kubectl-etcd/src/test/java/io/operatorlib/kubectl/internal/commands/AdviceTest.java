@@ -48,13 +48,14 @@ class AdviceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"QuorumLost", "DataLost", "NoMajority", "DataDiffers"})
-    void lostDataIsRestoredFromTheNewestSnapshot(String reason) {
+    void lostDataIsRestoredToTheLatestStateOfTheSchedule(String reason) {
         host.set(DB, "status.reason", reason);
         completeRestores();
 
         adviseOn(reason).runPlugin(0);
 
-        assertThat(lastCreated().text("spec.snapshot")).isEqualTo(FakeHost.SNAPSHOT);
+        assertThat(lastCreated().at("spec").only("backup", "to"))
+                .isEqualTo(Doc.parse("{backup: nightly, to: {latest: true}}"));
     }
 
     @ParameterizedTest
@@ -92,7 +93,8 @@ class AdviceTest {
 
         adviseOn("DataLost").runPlugin(0);
 
-        assertThat(lastCreated().text("spec.snapshot")).isEqualTo(FakeHost.SNAPSHOT);
+        assertThat(lastCreated().at("spec").only("backup", "to"))
+                .isEqualTo(Doc.parse("{backup: nightly, to: {latest: true}}"));
     }
 
     @Test

@@ -170,15 +170,53 @@ class ChangeCommandTest {
     }
 
     @Test
-    void aDoubtfulNewestSnapshotIsNotChosen() {
-        var newest = FakeHost.snapshot();
-        var older = newest.with("takenAt", "2029-12-01T00:00:00Z").with("key", "older.db");
-        host.store(older, newest.with("verified", false));
-        assertThat(host.expect(1, "restore db -y")).contains("not verified", "older.db");
-        host.store(older.with("revision", 8), newest);
-        assertThat(host.expect(1, "restore db -y")).contains("higher revision");
-        host.store(older.with("clusterId", "ff"), newest);
-        assertThat(host.expect(1, "restore db -y")).contains("different etcd clusters");
+    void aSnapshotThatTheOperatorsProgramDoubtsIsNotChosen() {
+        host.log = Doc.parse("{choice: {reason: SnapshotAmbiguous, message: 'its words'}}")
+                .with("snapshots", List.of(FakeHost.snapshot()))
+                .toString();
+
+        assertThat(host.expect(1, "restore db -y")).contains("its words", "--snapshot");
+        assertThat(host.expect(1, "restore db -y --to latest")).contains("its words", "Nothing was changed");
+        assertThat(host.keys("etcdrestores")).isEmpty();
+        assertThat(host.expect(0, "restore db --dry-run --to latest")).contains("would be refused");
+    }
+
+    @Test
+    void theSnapshotsFromBeforeARebuildCauseNoDoubtOfThePlugin() {
+        host.store(
+                FakeHost.snapshot(),
+                FakeHost.snapshot()
+                        .with("takenAt", "2029-12-01T00:00:00Z")
+                        .with("key", "older.db")
+                        .with("clusterId", "ff")
+                        .with("owner", "shop/former"));
+
+        assertThat(host.expect(0, "restore db --dry-run")).contains("snapshot: " + FakeHost.SNAPSHOT);
+        assertThat(host.expect(0, "snapshots")).containsPattern("older.db .* former");
+    }
+
+    @Test
+    void theOperatorChoosesIfTheListingIsOfAnEarlierRelease() {
+        host.log = Doc.NONE.with("snapshots", List.of(FakeHost.snapshot())).toString();
+
+        assertThat(host.expect(0, "restore db --dry-run"))
+                .contains("backup: nightly", "snapshotOf: db")
+                .doesNotContain("snapshot: ");
+    }
+
+    @Test
+    void aTargetIsPreviewedWithTheOptionsOfTheRestoreButNeedsNoPreview() {
+        assertThat(host.expect(0, "restore db --dry-run --to latest"))
+                .containsIgnoringWhitespaces("revision 7, from the snapshot " + FakeHost.SNAPSHOT);
+        assertThat(host.created
+                        .get(0)
+                        .list("spec.template.spec.containers")
+                        .get(0)
+                        .texts("args"))
+                .contains("--to=latest", "--owner=shop/nightly", "--own=db,12e4", "--no-fallback");
+
+        host.forbidden = "create jobs";
+        assertThat(host.expect(0, "restore db --dry-run --to latest")).contains("no preview", "latest: true");
     }
 
     @Test

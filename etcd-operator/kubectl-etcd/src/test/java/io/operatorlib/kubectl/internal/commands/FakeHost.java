@@ -93,7 +93,11 @@ final class FakeHost implements Host {
     }
 
     void store(Doc... snapshots) {
-        log = "a line of the log\n" + Doc.NONE.with("snapshots", List.of(snapshots));
+        log = "a line of the log\n"
+                + Doc.NONE
+                        .with("choice.revision", 7)
+                        .with("choice.snapshot", SNAPSHOT)
+                        .with("snapshots", List.of(snapshots));
     }
 
     Doc get(String key) {

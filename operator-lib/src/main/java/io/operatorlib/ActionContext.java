@@ -37,4 +37,14 @@ public interface ActionContext {
         throw new UnsupportedOperationException(
                 "this context has no client: override client(), or run the operator in a simulated cluster");
     }
+
+    /**
+     * A client that can run commands in pods until the action ends. Declare its permissions with {@link ControllerOptions#podsMay}.
+     *
+     * @throws UnsupportedOperationException if a test has made this context and does not override the method
+     */
+    default PodClient pods() {
+        throw new UnsupportedOperationException(
+                "this context has no client for pods: override pods(), or run the operator in a simulated cluster");
+    }
 }

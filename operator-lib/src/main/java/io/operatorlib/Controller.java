@@ -7,6 +7,7 @@ import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.NamedObjects;
+import io.operatorlib.internal.engine.observe.PodPoll;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.engine.plan.DeclaredCleanup;
@@ -356,6 +357,17 @@ public record Controller<S, T>(
             Duration deadline,
             ExternalStateSource<S, T, E> source) {
         return polling(DeprecatedTypes.storedSource(type, interval, deadline, source));
+    }
+
+    /**
+     * As {@link #polls(Class, Duration, Duration, ExternalStateSource)}, for state that a command in a pod prints, or that is in a pod's log.
+     * Declare the permissions with {@link ControllerOptions#podsMay}.
+     *
+     * @param deadline for one poll with all its commands
+     */
+    public <E> Controller<S, T> pollsPods(
+            Class<E> type, Duration interval, Duration deadline, PodStateSource<S, T, E> source) {
+        return polls(type, interval, deadline, new PodPoll<>(Objects.requireNonNull(source, "source")));
     }
 
     /**

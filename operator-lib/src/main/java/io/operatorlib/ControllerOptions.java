@@ -2,6 +2,7 @@ package io.operatorlib;
 
 import com.google.common.collect.Sets;
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.engine.EngineSettings;
@@ -39,7 +40,11 @@ public final class ControllerOptions {
     private final List<Access> accesses;
     private final Set<EngineSettings.Flag> flags;
 
-    private record Access(KindRef kind, List<String> verbs, Need need) {}
+    private record Access(KindRef kind, String subresource, List<String> verbs, Need need) {
+        Access(KindRef kind, List<String> verbs, Need need) {
+            this(kind, "", verbs, need);
+        }
+    }
 
     private ControllerOptions(
             KindRef kind, EngineSettings.Loop loop, List<Access> accesses, Set<EngineSettings.Flag> flags) {
@@ -236,6 +241,25 @@ public final class ControllerOptions {
         return with(new Access(KindRef.of(type), List.of(verbs), Need.IF_PLANNED));
     }
 
+    /**
+     * Declares what polls and actions do through their {@link PodClient}, for the RBAC manifests and the check of permissions at startup. The
+     * permission covers every pod in the operator's namespaces.
+     *
+     * @param methods {@code "exec"}, {@code "log"}, or both
+     */
+    public ControllerOptions podsMay(String... methods) {
+        List<String> names = List.of(methods);
+        if (names.isEmpty() || !List.of("exec", "log").containsAll(names)) {
+            throw new IllegalArgumentException("name exec, log or both, not " + names);
+        }
+        ControllerOptions options = this;
+        for (String name : names) {
+            String verb = name.equals("exec") ? "create" : "get";
+            options = options.with(new Access(BuiltInKinds.of(V1Pod.class), "/" + name, List.of(verb), Need.ALWAYS));
+        }
+        return options;
+    }
+
     private ControllerOptions with(Adoption more) {
         Adoption all = loop.adoption().and(more);
         return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), all, loop.readyDespite(), loop.keptKeys()));
@@ -270,6 +294,7 @@ public final class ControllerOptions {
     }
 
     void addPermissions(RequiredPermissions permissions) {
-        accesses.forEach(access -> permissions.declare(access.kind(), access.need(), access.verbs()));
+        accesses.forEach(
+                access -> permissions.declare(access.kind(), access.subresource(), access.need(), access.verbs()));
     }
 }

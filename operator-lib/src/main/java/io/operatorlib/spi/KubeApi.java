@@ -8,6 +8,9 @@ package io.operatorlib.spi;
  *
  * <p>The {@code contentType} of a GET, if it has one, belongs in the header {@code Accept}: it asks for metadata only. An
  * implementation may ignore it, and answer with whole objects.
+ *
+ * <p>A command in a pod is one request to the pod's {@code exec}: a POST from an action, or a GET from a poll. Its body has a private format, and
+ * may contain secrets. A wrapper passes it on like any other request. Only the clients of {@code KubeApis} and of the test kit can run it.
  */
 public interface KubeApi {
     /**

@@ -5,10 +5,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.JSON;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.CommandResult;
 import io.operatorlib.Kind;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorInternals;
+import io.operatorlib.PodCommand;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.conversion.Conversion;
@@ -32,6 +35,7 @@ import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.Manifests;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.SimInstallation;
+import io.operatorlib.testing.internal.api.SimPods;
 import io.operatorlib.testing.internal.gc.GarbageCollector;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,6 +176,25 @@ public final class SimCluster {
         if (!serves(kind.apiVersion(), kind.kind())) {
             create(Manifests.openCrd(KindRef.of(kind)));
         }
+    }
+
+    /**
+     * Answers the commands of a {@link io.operatorlib.PodClient} with a model of the program. The pod's status must show the container as running,
+     * as it does with {@code SimulatedWorkloads}. Each command of an action is a crash point.
+     *
+     * @param model returns the result. If it returns none, the command hangs until its timeout, or until it is killed with its pod
+     */
+    public void onExec(BiFunction<V1Pod, PodCommand, Optional<CommandResult>> model) {
+        server.subresource("pods", "exec", new SimPods(sim.scheduler(), this::get).serveExec(model));
+    }
+
+    /**
+     * Answers requests for the logs of pods.
+     *
+     * @param model gets the pod and the name of a container, and returns the whole log
+     */
+    public void onLog(BiFunction<V1Pod, String, String> model) {
+        server.subresource("pods", "log", new SimPods(sim.scheduler(), this::get).serveLog(model));
     }
 
     /** The API server. */

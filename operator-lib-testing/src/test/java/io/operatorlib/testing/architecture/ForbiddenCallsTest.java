@@ -53,6 +53,7 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.internal.RealScheduler",
                                     "io.operatorlib.internal.Termination",
                                     "io.operatorlib.internal.kube.ClientJavaKubeApi",
+                                    "io.operatorlib.internal.kube.HttpExec",
                                     "io.operatorlib.internal.kube.HttpWatch",
                                     "io.operatorlib.leader.FencingProxy",
                                     "io.operatorlib.testing.internal.Actor",

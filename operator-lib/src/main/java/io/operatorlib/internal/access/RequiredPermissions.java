@@ -149,9 +149,9 @@ public final class RequiredPermissions {
         add(kind, "", object, Need.ALWAYS, verbs);
     }
 
-    /** Adds verbs that the operator's author has declared. */
-    public void declare(KindRef kind, Need need, List<String> verbs) {
-        add(kind, "", "", need, verbs);
+    /** Adds verbs that the operator's author has declared. A subresource begins with a slash. */
+    public void declare(KindRef kind, String subresource, Need need, List<String> verbs) {
+        add(kind, subresource, "", need, verbs);
     }
 
     /** The permissions with one of these needs. */

@@ -10,6 +10,7 @@ import io.operatorlib.ExternalStateSource;
 import io.operatorlib.FactSource;
 import io.operatorlib.Observed;
 import io.operatorlib.Permission;
+import io.operatorlib.PodClient;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Step;
 import java.time.Duration;
@@ -189,6 +190,11 @@ public final class DeprecatedTypes {
         @Override
         public ActionClient client() {
             return context.client();
+        }
+
+        @Override
+        public PodClient pods() {
+            return context.pods();
         }
     }
 

@@ -195,6 +195,9 @@ public final class ClientJavaKubeApi implements KubeApi {
     }
 
     private ApiResponse send(ApiRequest request, Access access, Duration deadline) {
+        if (PodRequests.isCommand(request)) {
+            return new HttpExec(access.http(), http(request, access), request).run(deadline);
+        }
         Call call = access.http().newCall(http(request, access));
         call.timeout().timeout(deadline.toNanos(), TimeUnit.NANOSECONDS);
         try {

@@ -3,6 +3,7 @@ package io.operatorlib.internal.kube;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
+import io.operatorlib.PodClient;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The verbs of the Kubernetes API for JSON objects, on top of {@link KubeApi}.
@@ -75,6 +77,20 @@ public final class KubeClient {
             }
         };
         return new KubeClient(dry, discovery, writable);
+    }
+
+    /** A client for commands that change nothing. */
+    public PodClient podsForPoll() {
+        return new ApiPodClient(api, Method.GET, UnaryOperator.identity());
+    }
+
+    /**
+     * A client for commands that count as writes.
+     *
+     * @param allowed shortens the timeout of a request that begins now, or throws if none may begin
+     */
+    public PodClient podsForAction(UnaryOperator<Duration> allowed) {
+        return new ApiPodClient(api, Method.POST, allowed);
     }
 
     /** The kind with the plural and the scope at which the API server serves it; as given where it does not. */

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.leader;
 
+import io.operatorlib.internal.kube.PodRequests;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.ApiRequest;
@@ -11,7 +12,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fence: a Kubernetes client that sends writes only while this process leads. Reads pass at any time.
+ * The fence: a Kubernetes client that sends writes only while this process leads. Reads pass at any time. Every
+ * command in a pod is fenced like a write.
  *
  * <p>This is the check that keeps a former leader from writing to Kubernetes. All other checks of the leadership only
  * end useless work early: {@code ReconcileAttempt.checkMayWrite}, before each step and each request. For external
@@ -59,7 +61,7 @@ public final class FencedKubeApi implements KubeApi {
 
     @Override
     public ApiResponse send(ApiRequest request) {
-        return api.send(request.method().mutating() ? fenced(request) : request);
+        return api.send(request.method().mutating() || PodRequests.isCommand(request) ? fenced(request) : request);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.apiserver;
 
+import io.operatorlib.internal.kube.PodRequests;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import java.util.ArrayList;
@@ -74,6 +75,9 @@ public record Call(
     }
 
     private static String verb(ApiRequest request, String name) {
+        if (PodRequests.isCommand(request)) {
+            return "create"; // the real transport sends the command of a poll as a POST, too
+        }
         return switch (request.method()) {
             case GET -> !name.isEmpty() ? "get" : watches(request) ? "watch" : "list";
             case POST -> "create";

@@ -49,7 +49,7 @@ final class RequestLog {
             }
             last.addLast(line);
         }
-        if (line.mutating() && !call.request().query().containsKey("dryRun")) {
+        if (call.mutating() && !call.request().query().containsKey("dryRun")) {
             writeObservers.forEach(observer -> observer.accept(line));
         }
         observers.forEach(observer -> observer.accept(line));

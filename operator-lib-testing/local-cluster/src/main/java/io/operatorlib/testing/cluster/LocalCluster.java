@@ -1,5 +1,7 @@
 package io.operatorlib.testing.cluster;
 
+import com.google.common.base.Suppliers;
+import io.operatorlib.KubeApis;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.KubeApi;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * A Kubernetes cluster of one node in this program: an API server over HTTPS, the controllers that a cluster has, and
@@ -56,6 +59,10 @@ public final class LocalCluster implements AutoCloseable {
                         List.of("kubernetes.default.svc", "kubernetes.default.svc.cluster.local")));
         this.node = node(pods, fallback, scheduler);
         node.runtime().serveAt(server);
+        // the authorized command of an in-process client goes on over HTTPS, which has the streams
+        Supplier<KubeApi> transport = Suppliers.memoize(() -> KubeApis.fromKubeconfig(kubeconfig()));
+        server.subresource(
+                "pods", "exec", (caller, request, pod) -> transport.get().send(request));
         try {
             https.writeKubeconfig(kubeconfig()); // last, so that a failed start leaves none
         } catch (RuntimeException e) {

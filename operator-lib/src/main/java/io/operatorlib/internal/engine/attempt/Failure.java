@@ -1,7 +1,9 @@
 package io.operatorlib.internal.engine.attempt;
 
+import com.google.common.base.CaseFormat;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.KubeApiException;
+import io.operatorlib.PodClientException;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
@@ -105,6 +107,13 @@ public record Failure(String step, String reason, String message, Duration atLea
         }
         if (why instanceof KubeApi.NoReplyException) {
             return new Failure(step, "NoReply", "the API server did not answer");
+        }
+        if (why instanceof PodClientException failed) {
+            return new Failure(
+                    step,
+                    CaseFormat.UPPER_UNDERSCORE.to(
+                            CaseFormat.UPPER_CAMEL, failed.reason().name()),
+                    text(failed));
         }
         if (why instanceof ActionRejectedException refused) {
             return new Failure(step, refused.reason(), text(refused));

@@ -208,6 +208,9 @@ public final class Observer<S, T> {
     @SuppressWarnings("unchecked") // a controller's sources are for its own resources
     public Polled poll(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) throws Exception {
         ExternalStateSource<S, T, ?> source = DeprecatedTypes.sourceOf(observation);
+        if (source instanceof PodPoll<S, T, ?> pods) {
+            return Polled.answer(pods.source().poll(seen, client.podsForPoll()));
+        }
         if (!(source instanceof ReferencedObjects<?, ?, ?, ?> referenced)) {
             return Polled.answer(source.poll(seen));
         }

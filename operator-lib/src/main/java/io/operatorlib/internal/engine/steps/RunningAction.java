@@ -10,6 +10,7 @@ import io.operatorlib.DeletionPropagation;
 import io.operatorlib.KubeApiException;
 import io.operatorlib.Meta;
 import io.operatorlib.ObjectKind;
+import io.operatorlib.PodClient;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
@@ -55,6 +56,14 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     @Override
     public ActionClient client() {
         return this;
+    }
+
+    @Override
+    public PodClient pods() {
+        return writer.client().podsForAction(wanted -> {
+            checkRunning();
+            return timeout(wanted);
+        });
     }
 
     @Override

@@ -1,0 +1,204 @@
+package io.operatorlib.enginetests.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.operatorlib.CommandResult;
+import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.Plan;
+import io.operatorlib.PodClient;
+import io.operatorlib.PodCommand;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.RunningOperator;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.leader.LeaderElection;
+import io.operatorlib.leader.LeadershipLostException;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.ApiFault;
+import io.operatorlib.testing.CrashPoint;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.apiserver.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** How commands in pods meet the fence, crash points, the dry run and the permissions. */
+class PodCommandsTest {
+    record Spec(int size) {}
+
+    record Status(boolean done) {}
+
+    record Promote() implements ExternalAction {}
+
+    private static final Kind<Spec, Status> KIND = Kind.of("example.com", "v1", "Server", Spec.class, Status.class);
+    private static final String POD = "/api/v1/namespaces/default/pods/db";
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final List<String> ran = new ArrayList<>();
+    private final Map<String, PodClient> clients = new HashMap<>();
+    private Sim sim = Sim.seeded(1);
+    private Runnable betweenCommands = () -> {};
+
+    @AfterEach
+    void endSimulation() {
+        sim.close();
+    }
+
+    @Test
+    void eachCommandOfAnActionIsACrashPointAndThoseOfPollsAreNone() {
+        SimCluster cluster = run(declared());
+        List<String> effects = sim.effects();
+        String second = "POST " + POD + "/exec?{command=promote, container=main}";
+        assertThat(effects)
+                .filteredOn(each -> each.contains("/exec"))
+                .containsExactly(second.replace("promote", "prepare"), second);
+        assertThat(cluster.mutationsByOperator())
+                .filteredOn(each -> each.subresource().equals("exec"))
+                .hasSize(2);
+        sim.quiet(MINUTE);
+
+        sim.close();
+        ran.clear();
+        sim = Sim.crashing(1, CrashPoint.of(effects.indexOf(second) + 1, CrashPoint.Moment.BEFORE));
+        run(declared());
+        assertThat(ran).filteredOn(each -> !each.equals("role")).containsExactly("prepare", "prepare", "promote");
+    }
+
+    @Test
+    void aLeaderThatLosesItsLeaseStartsNoFurtherCommand() {
+        betweenCommands = () -> {
+            sim.begin(new ApiFault.Refuse(
+                    request -> request.path().contains("/leases"), 503, "ServiceUnavailable", Duration.ZERO));
+            ignoreInterruptsFor(LeaderElection.DURATION);
+            ran.add("the Lease has expired");
+            try {
+                Objects.requireNonNull(clients.get("poll")).exec(command("role"));
+            } catch (LeadershipLostException e) {
+                ran.add("the poll is fenced");
+            }
+        };
+        run(declared().leaderElection(LeaderElection.lease("server").namespace("default")));
+        assertThat(ran).contains("prepare").endsWith("the Lease has expired", "the poll is fenced");
+    }
+
+    @Test
+    void aCommandWaitsNoLongerThanTheLeadershipIsCertain() {
+        SimCluster cluster =
+                run(declared().leaderElection(LeaderElection.lease("server").namespace("default")));
+        var timeouts = new ArrayList<Duration>();
+        cluster.onExec((pod, command) -> {
+            timeouts.add(command.timeout());
+            return Optional.empty();
+        });
+        sim.pass(MINUTE.multipliedBy(5));
+        assertThat(timeouts)
+                .isNotEmpty()
+                .allSatisfy(time -> assertThat(time).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(12)));
+    }
+
+    @Test
+    void theClientOfAnActionEndsWithIt() {
+        run(declared());
+        assertThatThrownBy(() -> Objects.requireNonNull(clients.get("action")).exec(command("late")))
+                .hasMessageContaining("the action has ended");
+    }
+
+    @Test
+    void aDryRunRunsOnlyTheCommandsOfPolls() throws InterruptedException {
+        SimCluster cluster = run(Operator.named("crds")
+                .crd(Crd.hub(KIND))
+                .controller(Controller.of(KIND).reconcile(seen -> Plan.withoutStatus())));
+        var environment = OperatorEnvironment.of(sim.client(cluster.server().as(Caller.ADMIN)), sim.scheduler());
+        assertThat(declared().dryRun(environment, MINUTE))
+                .contains("ACT Server default/db: Promote[]")
+                .doesNotContain("exec");
+        assertThat(ran).containsOnly("role");
+    }
+
+    @Test
+    void aMissingPermissionIsNamedInTheStatusAndAtTheStart() {
+        SimCluster cluster = run(undeclared());
+        assertThat(ran).isEmpty();
+        assertThat(cluster.get("/apis/example.com/v1/namespaces/default/servers/db")
+                        .orElseThrow()
+                        .toString())
+                .contains("ControllerOptions.podsMay");
+
+        KubeApi stranger = sim.client(cluster.server().as(Caller.user("stranger")));
+        RunningOperator running =
+                declared().withoutHttpServer().serve(OperatorEnvironment.of(stranger, sim.scheduler()));
+        sim.pass(Duration.ofSeconds(5));
+        assertThat(running.problems().toString()).contains("create pods/exec").doesNotContain("pods/log");
+    }
+
+    private void ignoreInterruptsFor(Duration time) {
+        Duration end = sim.elapsed().plus(time);
+        while (sim.elapsed().compareTo(end) < 0) {
+            try {
+                sim.scheduler().sleep(Duration.ofSeconds(1));
+            } catch (InterruptedException e) {
+                sim.note("the handler ignores an interrupt");
+            }
+        }
+    }
+
+    private SimCluster run(Operator operator) {
+        SimCluster cluster = SimCluster.running(sim, ports -> operator);
+        cluster.apply(POD, """
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db"}, "spec": {"containers": [{"name": "main", "image": "db"}]}}""");
+        cluster.patch(POD + "/status", """
+                {"status": {"containerStatuses": [{"name": "main", "state": {"running": {}}}]}}""");
+        cluster.onExec((pod, command) -> {
+            ran.add(command.arguments().get(0));
+            return Optional.of(new CommandResult(0, ran.contains("promote") ? "primary" : "replica", ""));
+        });
+        cluster.create(KIND, "db", new Spec(1));
+        sim.pass(MINUTE);
+        return cluster;
+    }
+
+    private Operator declared() {
+        return undeclared().options(ControllerOptions.of(KIND).podsMay("exec"));
+    }
+
+    private Operator undeclared() {
+        var controller = Controller.of(KIND)
+                .pollsPods(String.class, Duration.ofSeconds(5), MINUTE, (seen, pods) -> {
+                    clients.put("poll", pods);
+                    return pods.exec(command("role")).stdout();
+                })
+                .handles(Promote.class, (action, seen, context) -> {
+                    clients.put("action", context.pods());
+                    context.pods().exec(command("prepare"));
+                    betweenCommands.run();
+                    context.pods().exec(command("promote"));
+                })
+                .reconcile(seen -> {
+                    String role = seen.externalState(String.class).known().orElse("");
+                    var plan = Plan.of(new Status(role.equals("primary")));
+                    return role.equals("replica") ? plan.run(new Promote()) : plan;
+                });
+        return Operator.named("server-operator")
+                .defaults(Defaults.V0_4)
+                .crd(Crd.hub(KIND))
+                .controller(controller);
+    }
+
+    private static PodCommand command(String program) {
+        return PodCommand.of(new ResourceKey("default", "db"), "main", program, "s3cret")
+                .timeout(MINUTE);
+    }
+}

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Slow;
 
 /** The contract on the local cluster. The operator's commands go over HTTPS, and those of the test through the in-process client. */
 class SettingOperatorIT extends RealProgramContract {
@@ -33,5 +35,33 @@ class SettingOperatorIT extends RealProgramContract {
     @Override
     KubeApi admin() {
         return cluster.admin();
+    }
+
+    @Test
+    @Slow
+    @Override
+    void aCommandThatHangsHasNoResult() {
+        super.aCommandThatHangsHasNoResult();
+    }
+
+    @Test
+    @Slow
+    @Override
+    void aCommandIsKilledWithItsPod() {
+        super.aCommandIsKilledWithItsPod();
+    }
+
+    @Test
+    @Slow
+    @Override
+    void aPodThatIsNotReadyIsReportedWithTheLastLineOfItsLog() {
+        super.aPodThatIsNotReadyIsReportedWithTheLastLineOfItsLog();
+    }
+
+    @Test
+    @Slow
+    @Override
+    void aValueIsStoredUnchangedAndReturnsAfterAChangeByHand() {
+        super.aValueIsStoredUnchangedAndReturnsAfterAChangeByHand();
     }
 }

@@ -35,6 +35,7 @@ import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.Manifests;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.SimInstallation;
+import io.operatorlib.testing.internal.api.ErrorStatus;
 import io.operatorlib.testing.internal.api.SimPods;
 import io.operatorlib.testing.internal.gc.GarbageCollector;
 import java.time.Duration;
@@ -108,6 +109,11 @@ public final class SimCluster {
         this.reader = server.as(Caller.ADMIN);
         this.user = sim.client(server.as(SimCallers.USER));
         this.roleUse = server.roleUse(operator);
+        server.subresource(
+                "pods",
+                "exec",
+                (caller, request, pod) -> ErrorStatus.response(
+                        501, "NotImplemented", "a simulation runs no program: call SimCluster.onExec"));
         sim.knownCause =
                 () -> EscalationCheck.describe(this).map(text -> text + "\n").orElse("");
         ApiServerInternals.observeWrites(server, request -> {

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 
 /** A {@link PodClient} on top of a {@link KubeApi}. It turns every reply but a success into an exception that is safe to show. */
 final class ApiPodClient implements PodClient {
+    /** The container runtime names a new ID in each error, which would change the resource's status at each attempt. */
+    private static final Pattern RUNTIME_ID = Pattern.compile("[0-9a-f]{64}");
+
     private final KubeApi api;
     private final Method method;
     private final UnaryOperator<Duration> allowed;
@@ -76,7 +79,7 @@ final class ApiPodClient implements PodClient {
             }
             String why = hide(hidden, ApiException.of(request, reply).status());
             if (reply.status() >= 500) {
-                throw unknown(subject, why);
+                throw unknown(subject, RUNTIME_ID.matcher(why).replaceAll("..."));
             }
             String advice = reply.status() == 403
                     ? ". If the permission is missing, declare it with ControllerOptions.podsMay"

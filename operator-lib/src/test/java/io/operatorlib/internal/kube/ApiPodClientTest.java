@@ -41,6 +41,13 @@ class ApiPodClientTest {
     }
 
     @Test
+    void aRepeatedErrorOfTheRuntimeKeepsItsMessage() {
+        assertThatThrownBy(() -> answering(500, "exec " + "1f".repeat(32) + ": not found")
+                        .exec(LOGIN))
+                .hasMessageEndingWith("exec ...: not found");
+    }
+
+    @Test
     void aLogIsLimitedLikeAnOutput() {
         String most = "x".repeat(PodRequests.MOST_OUTPUT_BYTES);
         assertThat(answering(200, most).log(POD, "main", 1)).hasSameSizeAs(most);

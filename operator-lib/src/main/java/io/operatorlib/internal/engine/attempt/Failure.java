@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.attempt;
 
-import com.google.common.base.CaseFormat;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.KubeApiException;
 import io.operatorlib.PodClientException;
@@ -109,11 +108,12 @@ public record Failure(String step, String reason, String message, Duration atLea
             return new Failure(step, "NoReply", "the API server did not answer");
         }
         if (why instanceof PodClientException failed) {
-            return new Failure(
-                    step,
-                    CaseFormat.UPPER_UNDERSCORE.to(
-                            CaseFormat.UPPER_CAMEL, failed.reason().name()),
-                    text(failed));
+            return switch (failed.reason()) {
+                case COMMAND_FAILED -> new Failure(step, "CommandFailed", text(why));
+                case REQUEST_REFUSED -> new Failure(step, "RequestRefused", text(why));
+                case RESULT_UNKNOWN -> new Failure(step, "ResultUnknown", text(why));
+                case OUTPUT_TOO_LARGE -> new Failure(step, "OutputTooLarge", text(why));
+            };
         }
         if (why instanceof ActionRejectedException refused) {
             return new Failure(step, refused.reason(), text(refused));

@@ -38,17 +38,17 @@ public final class SettingOperator {
     private SettingOperator() {}
 
     // region exec-poll
-    /** Whether etcd has the value of the spec, or why etcd cannot be asked. */
-    record Entry(boolean stored, String obstacle) {}
+    /** The value in etcd, which is empty for a missing key, or why etcd cannot be asked. */
+    record Entry(String value, String obstacle) {}
 
     static Entry read(Observed<SettingSpec, SettingStatus> seen, PodClient pods) {
         List<V1Pod> found = seen.watched(V1Pod.class);
         if (found.isEmpty()) {
-            return new Entry(false, "the pod is missing, or lacks the label example.com/settings");
+            return new Entry("", "the pod is missing, or lacks the label example.com/settings");
         }
         if (!Pods.isReady(found.get(0))) {
             String lastLine = pods.log(pod(seen), seen.spec().container(), 1);
-            return new Entry(false, "the pod is not ready: " + lastLine.strip());
+            return new Entry("", "the pod is not ready: " + lastLine.strip());
         }
         var get = PodCommand.of(
                 pod(seen),
@@ -57,7 +57,7 @@ public final class SettingOperator {
                 "get",
                 seen.meta().name(),
                 "--print-value-only");
-        return new Entry(pods.exec(get).stdout().equals(seen.spec().value() + "\n"), "");
+        return new Entry(pods.exec(get).stdout().replaceFirst("\n\\z", ""), ""); // etcdctl adds a line break
     }
 
     static ResourceKey pod(Observed<SettingSpec, SettingStatus> seen) {
@@ -70,11 +70,12 @@ public final class SettingOperator {
 
     static Plan<SettingStatus> reconcile(Observed<SettingSpec, SettingStatus> seen) {
         Entry entry = seen.externalState(Entry.class).known().orElse(null);
-        var plan = Plan.of(new SettingStatus(entry != null && entry.stored()));
+        boolean stored = entry != null && entry.value().equals(seen.spec().value());
+        var plan = Plan.of(new SettingStatus(stored));
         if (entry == null) {
             return plan.condition(Condition.unknown("Ready", "NotRead", "etcd has not answered"));
         }
-        if (entry.stored()) {
+        if (stored) {
             return plan.condition(Condition.ready(true, "Stored", ""));
         }
         plan = plan.condition(Condition.ready(false, "NotStored", entry.obstacle()));

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.zip.Deflater;
 
 /**
@@ -70,13 +70,13 @@ final class ExecStreams {
     /**
      * Runs the command, and returns a reply of {@link PodRequests}, or the runtime's error.
      *
-     * @param writer writes the input, because a program may print before it reads on
+     * @param background runs the writer of the input, because a program may print before it reads on
      */
-    ApiResponse run(Executor writer) throws IOException {
+    ApiResponse run(Consumer<Runnable> background) throws IOException {
         openStreams();
         try {
             while (!open.isEmpty()) {
-                readFrame(writer);
+                readFrame(background);
                 if (Math.max(stdout.size() + stderr.size(), status.size()) > PodRequests.MOST_OUTPUT_BYTES) {
                     return PodRequests.encodeOverflow();
                 }
@@ -135,7 +135,7 @@ final class ExecStreams {
         out.flush();
     }
 
-    private void readFrame(Executor writer) throws IOException {
+    private void readFrame(Consumer<Runnable> background) throws IOException {
         int head = in.readInt();
         int flagsAndLength = in.readInt();
         byte[] body = in.readNBytes(flagsAndLength & LENGTH);
@@ -150,7 +150,7 @@ final class ExecStreams {
             if (head == RST_STREAM) {
                 open.remove(stream);
             } else if (head == SYN_REPLY && stream == STDIN) {
-                writer.execute(this::writeInput);
+                background.accept(this::writeInput);
             }
         }
     }

@@ -108,8 +108,8 @@ final class HttpExec {
         } else if (request.tooLate(System.nanoTime())) { // the command starts only when its streams are opened
             throw new IOException("too late to be started");
         } else {
-            reply.complete(
-                    new ExecStreams(socket.getInputStream(), socket.getOutputStream(), command.input()).run(threads));
+            reply.complete(new ExecStreams(socket.getInputStream(), socket.getOutputStream(), command.input())
+                    .run(threads::execute));
         }
         throw new IOException("the reply is complete"); // makes OkHttp close and release the connection
     }

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.api;
 
+import io.operatorlib.internal.kube.PodRequests;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
@@ -60,6 +61,9 @@ public final class SimKubeApi implements KubeApi {
         if (request.tooLate(kernel.nanos())) {
             throw new NoReplyException("the request was not sent before its deadline");
         }
+        if (process.isOperator() && PodRequests.isCommand(request)) {
+            reachProgram(request);
+        }
         if (effect) {
             effects.sends(request);
         }
@@ -108,6 +112,19 @@ public final class SimKubeApi implements KubeApi {
                 events.<ApiWatch>map(counted -> new MissedEventWatch(kernel, process, counted, watch))
                         .orElse(watch),
                 behind);
+    }
+
+    /** The program in a pod is an external system: checks inject its outage, and repeat its writes as drift. */
+    private void reachProgram(ApiRequest command) {
+        boolean writes = command.method().mutating();
+        if (writes ? kernel.external().refusesWrite() : kernel.external().refusesRead()) {
+            kernel.noteFault("outage: " + command);
+            kernel.disturbed();
+            throw new NoReplyException("the node cannot be reached");
+        }
+        if (writes) {
+            kernel.external().recordWrite(command.toString(), () -> server.get().send(command));
+        }
     }
 
     private ApiResponse read(ApiRequest request) {

@@ -37,7 +37,7 @@ class SignedTokensTest {
 
         cluster.editSpec("options", "{\"signedTokens\": true}");
         String first = awaitKeyOtherThan("");
-        assertThat(pods()).allMatch(pod -> pod.toString().contains("--auth-token=jwt"));
+        assertThat(pods()).allMatch(pod -> pod.toString().matches(".*--auth-token=jwt.*,ttl=315360000s.*"));
 
         cluster.kubernetes().delete(KEY);
         String second = awaitKeyOtherThan(first);

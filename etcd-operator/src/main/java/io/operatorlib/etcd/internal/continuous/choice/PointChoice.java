@@ -52,16 +52,18 @@ record PointChoice(StoredChanges stored, List<String> own, BiConsumer<Segment, C
                 .orElseThrow();
         var end = Comparators.max(findEnd(chain, newest), newest.manifest().time());
         var withSnapshot = chains.stream().map(Chain::clusterId).collect(Collectors.toSet());
-        if (stored.segments().stream()
-                .anyMatch(any -> stored.histories().of(any).equals(chain.history())
+        var unreached = stored.segments().stream()
+                .filter(any -> stored.histories().of(any).equals(chain.history())
                         ? any.last() > chain.last()
                         : !named
                                 && !withSnapshot.contains(any.clusterId())
-                                && any.until().isAfter(end))) {
+                                && any.until().isAfter(end))
+                .findFirst();
+        if (unreached.isPresent()) {
             throw new SnapshotException(
                     Reason.TargetUnavailable,
-                    "the latest changes follow a gap or a restore, and no snapshot does. The last revision that can be restored is "
-                            + chain.last());
+                    "the latest changes follow a gap or a restore, and no snapshot does. They are in "
+                            + unreached.get().folder() + ". The last revision that can be restored is " + chain.last());
         }
         var time = chain.segments().stream()
                 .filter(any -> any.last() == chain.last() && any.from() != null)

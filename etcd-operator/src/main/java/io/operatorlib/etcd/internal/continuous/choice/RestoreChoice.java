@@ -160,10 +160,13 @@ public final class RestoreChoice {
         var relevant = findRelevantChanges(candidates);
         if (relevant.mayContinue(newest)) {
             long last = findLastChange();
+            boolean reachable = stored.chains().stream().anyMatch(chain -> chain.contains(last));
             return choice.withWarning(
                     "the changes of another, continuous backup were not replayed without to: {latest: true}."
-                            + " They end at revision " + last + "; to get them, restore again with to: {revision: "
-                            + last + "}");
+                            + " They end at revision " + last
+                            + (reachable
+                                    ? "; to get them, restore again with to: {revision: " + last + "}"
+                                    : ", to which no snapshot leads"));
         }
         return relevant.denied().isEmpty() ? choice : choice.withWarning(DENIED);
     }

@@ -35,13 +35,23 @@ final class ModelFiles {
         for (String name : List.of("first", "second")) {
             keys.add(Optional.of(TestKey.mount(Files.createDirectories(folder.resolve(name)), TestKey.generate())));
         }
-        EmptySnapshot.write(folder.resolve("empty"));
+        byte[] empty = createSmallDatabase(folder);
         for (var snapshot : model.snapshots()) {
-            write(snapshot, Files.readAllBytes(folder.resolve("empty")));
+            write(snapshot, empty);
         }
         for (var changes : model.changes()) {
             write(changes);
         }
+    }
+
+    /** Without the free pages of etcd's own file, on whose checksums the test would spend most of its time. */
+    private static byte[] createSmallDatabase(Path folder) throws IOException {
+        EmptySnapshot.write(folder.resolve("empty"));
+        try (var empty = new DatabaseReader(folder.resolve("empty"));
+                var history = new KeyHistory(empty, folder)) {
+            history.writeSnapshot(1, folder.resolve("small"));
+        }
+        return Files.readAllBytes(folder.resolve("small"));
     }
 
     String url() {

@@ -20,7 +20,7 @@ spec:
   options:
     autoCompactionMode: periodic
     autoCompactionRetention: 1h
-    # applications that log in with a password keep working after a restore
+    # applications that log in with a password keep working after a restore; authentication.md has the drawbacks
     signedTokens: true
   # applications find their certificate in the Secret db-client
   tls:

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,17 +47,34 @@ public final class LatestChoice {
                 .isPresent();
         this.ofOwner = owned.flatMap(any -> tryToFindLast(any, request));
         this.stored =
-                ownerHasThisCluster && ofOwner.isPresent() ? all.withoutClusters(findOtherClusters(all, request)) : all;
+                ownerHasThisCluster && ofOwner.isPresent() ? all.withoutClusters(findNeighbours(all, request)) : all;
     }
 
-    /** Another installation may use the same path. Its data is no later state of this cluster. */
-    private static Set<String> findOtherClusters(StoredChanges all, StateRequest request) {
-        var ids = new HashSet<String>();
-        all.listing().snapshots().forEach(any -> ids.add(any.manifest().clusterId()));
-        all.listing().snapshots().stream()
+    /** Another installation may use the same path. Its data is no later state of this cluster. One that ended earlier may be a predecessor. */
+    private static Set<String> findNeighbours(StoredChanges all, StateRequest request) {
+        var own = all.listing()
                 .filter(any -> SnapshotChoice.isOf(any, request.own()))
-                .forEach(any -> ids.remove(any.manifest().clusterId()));
-        return ids;
+                .snapshots();
+        var others = new HashSet<String>();
+        all.listing().snapshots().forEach(any -> others.add(any.manifest().clusterId()));
+        own.forEach(any -> others.remove(any.manifest().clusterId()));
+        var began = own.get(own.size() - 1).manifest().time();
+        return listEnds(all)
+                .filter(any -> any.time().isAfter(began))
+                .map(End::clusterId)
+                .filter(others::contains)
+                .collect(Collectors.toSet());
+    }
+
+    /** The last state in a snapshot or a segment. */
+    private record End(String clusterId, long revision, Instant time) {}
+
+    private static Stream<End> listEnds(StoredChanges among) {
+        return Stream.concat(
+                among.listing().snapshots().stream()
+                        .map(Snapshot::manifest)
+                        .map(any -> new End(any.clusterId(), any.revision(), any.time())),
+                among.segments().stream().map(any -> new End(any.clusterId(), any.last(), any.until())));
     }
 
     private static Point findLast(StoredChanges among, StateRequest request) {
@@ -74,7 +92,8 @@ public final class LatestChoice {
     /** The named backup comes first, because the restore has its keys. */
     Choice choose() {
         try {
-            return Choice.of(ofOwner.filter(point -> !isOvertaken(point)).orElseGet(() -> findLast(stored, request)));
+            return Choice.of(ofOwner.filter(point -> ownerStandsForItself() && !isOvertaken(point))
+                    .orElseGet(() -> findLast(stored, request)));
         } catch (SnapshotException e) {
             return fallBack(e);
         }
@@ -95,7 +114,7 @@ public final class LatestChoice {
                 .orElseGet(() -> fallBack(cause));
     }
 
-    /** Tells whether a failure of this choice may come from the files of another backup than the named one. */
+    /** Tells whether a failure may come from the files of another backup than the named one. */
     public boolean blamesAnotherBackup(SnapshotException cause) {
         return LASTING.contains(cause.reason())
                 && ofOwner.filter(this::isOvertaken).isPresent();
@@ -108,19 +127,22 @@ public final class LatestChoice {
         var earlier = ofOwner.orElseThrow();
         String owner = request.owner().orElseThrow();
         String why = Ascii.truncate(String.valueOf(cause.getMessage()), LONGEST_CAUSE, "...");
-        // an owner without changes stands for the continuous backup beside it, if there is one
-        boolean standsForItself = !stored.ofOwner(owner).segments().isEmpty()
-                || stored.limitTo(stored.listing()).segments().isEmpty();
-        if (request.mayFallBack() && standsForItself) {
+        if (request.mayFallBack() && ownerStandsForItself()) {
             return Choice.of(earlier)
                     .withWarning("another backup in this path may have later data, which was left out: " + why);
         }
         throw new SnapshotException(
                 cause.reason(),
                 "another backup in this path has later data than " + owner + ", but " + why
-                        + ". Name that backup, or accept the earlier state with to: {revision: " + earlier.revision()
+                        + ". For the last state of " + owner + ", set to: {revision: " + earlier.revision()
                         + "}",
                 cause);
+    }
+
+    /** An owner without changes stands for the continuous backup beside it, if there is one. */
+    private boolean ownerStandsForItself() {
+        return !stored.ofOwner(request.owner().orElseThrow()).segments().isEmpty()
+                || stored.limitTo(stored.listing()).segments().isEmpty();
     }
 
     private boolean isSetBackAfter(Point point) {
@@ -130,19 +152,15 @@ public final class LatestChoice {
 
     /** Tells whether the path may have a later state. Revisions order the data of one etcd cluster, and times that of two. */
     private boolean isOvertaken(Point point) {
-        record Stored(String clusterId, long revision, Instant time) {}
+
         var histories = stored.histories();
         var end = point.end();
-        var all = Stream.concat(
-                stored.listing().snapshots().stream()
-                        .map(Snapshot::manifest)
-                        .map(any -> new Stored(any.clusterId(), any.revision(), any.time())),
-                stored.segments().stream().map(any -> new Stored(any.clusterId(), any.last(), any.until())));
         return !stored.denied().isEmpty()
                 || isSetBackAfter(point)
-                || all.anyMatch(any -> any.clusterId().equals(point.chain().clusterId())
-                        ? any.revision() > point.revision()
-                                && histories.isLast(histories.at(any.clusterId(), any.time()))
-                        : any.time().isAfter(end));
+                || listEnds(stored)
+                        .anyMatch(any -> any.clusterId().equals(point.chain().clusterId())
+                                ? any.revision() > point.revision()
+                                        && histories.isLast(histories.at(any.clusterId(), any.time()))
+                                : any.time().isAfter(end));
     }
 }

@@ -422,4 +422,16 @@ final class ReplayCommandTest {
         storeSnapshot("c", "a", 5, true, "nightly");
         assertThat(fetch("--or-empty").number("revision")).isEqualTo(9);
     }
+
+    @Test
+    void aClusterThatStartedEmptyIsNotTheLatestStateBesideTheChangesOfItsPredecessor() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        storeSnapshot("empty", "b", 1, true, "nightly", Instant.ofEpochSecond(900));
+
+        for (String owner : List.of("--owner=shop/nightly", "--owner=shop/hourly")) {
+            assertThat(replay("latest", owner, "--own=b", "--no-fallback").text("message"))
+                    .contains("different etcd clusters", "a.db");
+        }
+        assertThat(replay("3", "--owner=shop/hourly", "--own=b").exitCode()).isZero();
+    }
 }

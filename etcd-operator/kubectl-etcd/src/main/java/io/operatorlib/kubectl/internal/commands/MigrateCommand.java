@@ -128,12 +128,19 @@ final class MigrateCommand extends Subcommand {
         wait.show("Connecting to " + access.findEndpoint(source));
         try (var job = new TemporaryJob(kubectl, source.object(), "migrate")) {
             var pod = job.run(client, source.container().text("name"), "running", timeout.plus(SPARE_TIME));
-            var etcd = new SourceEtcd(source, pod, access.describeLogin(source));
+            var etcd = new SourceEtcd(source, pod, access);
+            etcd.requireOneCluster();
             if (check) {
                 if (objects.isUnfinished(present)) {
                     throw new Failure("the migration to " + name + " is not complete. Run the command without --check");
                 }
-                print(MigrationObjects.readOrigin(present), List.of(compare(objects, etcd, present)));
+                var renewal = etcd.findRenewal(wait, Duration.ZERO, state -> {});
+                String unchanged = compare(objects, etcd, present);
+                if (renewal.isPresent()) {
+                    throw new Failure(renewal.get() + "\n" + unchanged + ", so it is enough to point that client to "
+                            + name + ".");
+                }
+                print(MigrationObjects.readOrigin(present), List.of(unchanged));
                 return 0;
             }
             if (present.exists()) {
@@ -251,14 +258,16 @@ final class MigrateCommand extends Subcommand {
             aftermath = "";
             throw new Failure("the EtcdCluster " + name + " was replaced by another one");
         }
+        if (objects.isUnfinished(cluster) && !objects.isRestored()) {
+            aftermath = "Unless applications already write to " + name + ", delete it, and migrate again: "
+                    + suggestDeletion(kubectl);
+            throw new Failure(name + " did not start from the snapshot of " + statefulSet
+                    + ". Keep spec.restoreFrom until the migration is complete.");
+        }
         if (!rehearse) {
             wait.show(compare(objects, etcd, created));
         }
-        var spec = cluster.at("spec");
-        if (objects.isUnfinished(cluster)) {
-            kubectl.patch(Resources.CLUSTERS, name, Doc.NONE.with("spec.restoreFrom", Doc.NONE));
-            spec = spec.without("restoreFrom");
-        }
+        var spec = objects.isUnfinished(cluster) ? objects.complete(cluster) : cluster.at("spec");
         objects.deleteTemporary();
         terminal.tell(
                 rehearse

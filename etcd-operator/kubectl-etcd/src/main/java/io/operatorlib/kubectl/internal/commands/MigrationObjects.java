@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record MigrationObjects(Kubectl kubectl, SourceStatefulSet source, String name) {
     private static final String LABEL = Resources.GROUP + "/migration";
 
-    /** On the EtcdCluster: the StatefulSet's name, its state in the snapshot, and whether that was a rehearsal, as JSON. */
+    /** On the EtcdCluster: the StatefulSet's name, its state in the snapshot, and whether the run is a rehearsal and complete, as JSON. */
     private static final String ORIGIN = Resources.GROUP + "/migrated-from";
 
     private static final String CLAIMS = "persistentvolumeclaims";
@@ -179,9 +179,24 @@ record MigrationObjects(Kubectl kubectl, SourceStatefulSet source, String name) 
                         .exists());
     }
 
-    /** A {@code restoreFrom} that the user has set since is not the migration's. */
     boolean isUnfinished(Doc cluster) {
-        return cluster.is("spec.restoreFrom.volume.claimName", temporaryName());
+        return !readOrigin(cluster).is("complete", "true");
+    }
+
+    /** Asks the operator's bootstrap record, because the user may have edited {@code restoreFrom} before a member started. */
+    boolean isRestored() {
+        return Doc.parse(kubectl.get("configmaps", name + "-latch").text("data.restore"))
+                .is("source.volume.claimName", temporaryName());
+    }
+
+    /** Records the completion, and returns the spec. A {@code restoreFrom} that the user has set since stays. */
+    Doc complete(Doc cluster) {
+        var patch = withOrigin(Doc.NONE, readOrigin(cluster).with("complete", true));
+        if (cluster.is("spec.restoreFrom.volume.claimName", temporaryName())) {
+            patch = patch.with("spec.restoreFrom", Doc.NONE);
+        }
+        kubectl.patch(Resources.CLUSTERS, name, patch);
+        return cluster.merge(patch).at("spec");
     }
 
     void deleteTemporary() {

@@ -47,6 +47,7 @@ final class MigrationPlan {
             Set.of("start-from-snapshot=no", "disaster-recovery=no", "log-level=info");
 
     private static final Pattern CANNOT_RESTORE = Pattern.compile("v?3\\.([0-4]\\..*|5\\.\\d)");
+    private static final String KEY_VOLUME = "imported-key";
     private static final String KEY_FOLDER = "/etc/etcd-imported-key";
 
     /** Holds a database of the default quota twice, as a restore needs, and etcd's log. */
@@ -70,7 +71,11 @@ final class MigrationPlan {
         copyPodSettings();
         copyOptions(edits);
         copyCompaction();
-        copyTokenKey();
+        if (edits.is("options.signedTokens", "true")) {
+            omitted.add("the setting auth-token: with signedTokens, the operator creates a key");
+        } else {
+            copyTokenKey();
+        }
         copyPassword(access);
         if (!access.tlsSecret.isEmpty()) {
             // a trusted CA makes etcd demand certificates too, and hidden settings may
@@ -86,6 +91,7 @@ final class MigrationPlan {
             spec = spec.with("tls.clients", "Optional");
         }
         spec = edits.exists() ? spec.merge(edits) : spec;
+        mountTokenKey();
         if (CANNOT_RESTORE.matcher(spec.text("version")).matches()) {
             throw new Failure("a restore needs etcd 3.5.10 or later, not " + spec.text("version")
                     + ". Choose a version, as in: --spec '{version: 3.5.35}'");
@@ -212,15 +218,30 @@ final class MigrationPlan {
             data = data.withField(option[0], SourceSettings.readKey(source.kubectl(), "secrets", reference));
             parts.add(option[0] + "=" + KEY_FOLDER + "/" + option[0]);
         }
-        String secret = name + "-imported-key";
-        secrets.put(secret, data);
-        var volume = Doc.NONE.with("name", "imported-key");
-        var mount = volume.with("mountPath", KEY_FOLDER).with("readOnly", true);
-        spec = spec.with("options.flags.auth-token", String.join(",", parts))
-                .with(
-                        "pod.template.spec.containers",
-                        List.of(Doc.NONE.with("name", "etcd").with("volumeMounts", List.of(mount))))
-                .with("pod.template.spec.volumes", List.of(volume.with("secret.secretName", secret)));
+        secrets.put(name + "-" + KEY_VOLUME, data);
+        spec = spec.with("options.flags.auth-token", String.join(",", parts));
+    }
+
+    /** Runs after the user's edits, whose lists would replace the mount. etcd does not start without the file. */
+    private void mountTokenKey() {
+        if (!spec.text("options.flags.auth-token").contains(KEY_FOLDER)) {
+            return;
+        }
+        var volume = Doc.NONE.with("name", KEY_VOLUME);
+        var pod = spec.at("pod.template.spec");
+        var etcd = pod.find("containers", "name", "etcd").with("name", "etcd");
+        etcd = putItem(
+                etcd, "volumeMounts", volume.with("mountPath", KEY_FOLDER).with("readOnly", true));
+        pod = putItem(pod, "containers", etcd);
+        spec = spec.with(
+                "pod.template.spec",
+                putItem(pod, "volumes", volume.with("secret.secretName", name + "-" + KEY_VOLUME)));
+    }
+
+    /** Adds an item to a list, in place of one with the same name. */
+    private static Doc putItem(Doc object, String list, Doc item) {
+        var others = object.list(list).stream().filter(other -> !other.is("name", item.text("name")));
+        return object.with(list, Stream.concat(Stream.of(item), others).toList());
     }
 
     private void copyPassword(SourceAccess access) {

@@ -37,7 +37,11 @@ final class SourceAccess {
     String tlsSecret = "";
 
     String findEndpoint(SourceStatefulSet source) {
-        String endpoint = source.findEndpoint();
+        return findEndpoint(source, source.pod());
+    }
+
+    String findEndpoint(SourceStatefulSet source, Doc member) {
+        String endpoint = source.findEndpoint(member);
         if (endpoint.startsWith("https:") && tlsSecret.isEmpty()) {
             throw new Failure(
                     source.name()
@@ -59,10 +63,9 @@ final class SourceAccess {
                 + ". If etcd refuses the login, use --user-secret with a Secret that has the keys username and password.";
     }
 
-    /** The template of a pod whose etcdctl is connected to the old etcd. */
+    /** The template of a pod whose etcdctl can log in to the old etcd. */
     Doc buildPod(SourceStatefulSet source) {
         var variables = new ArrayList<Doc>();
-        variables.add(variable("ETCDCTL_ENDPOINTS", findEndpoint(source)));
         var password = source.findPassword();
         if (!userSecret.isEmpty()) {
             Map.of("ETCDCTL_USER", "username", "ETCDCTL_PASSWORD", "password")

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,19 +33,20 @@ final class SourceEtcd {
     private static final int DELETE_EVENT = 1;
 
     private final SourceStatefulSet source;
+    private final SourceAccess access;
     private final Kubectl kubectl;
     private final String pod;
     private final String version;
 
-    /** @param login what to tell the user if etcd does not answer */
-    SourceEtcd(SourceStatefulSet source, Doc pod, String login) {
+    SourceEtcd(SourceStatefulSet source, Doc pod, SourceAccess access) {
+        this.access = access;
         this.source = source;
         this.kubectl = source.kubectl();
         this.pod = pod.name();
         try {
             ask("user", "list"); // like a snapshot, this needs the root role
         } catch (Failure e) {
-            throw e.isForbidden() ? e : new Failure(e.text() + "\n" + login);
+            throw e.isForbidden() ? e : new Failure(e.text() + "\n" + access.describeLogin(source));
         }
         this.version = ask("endpoint", "status").items().stream()
                 .findFirst()
@@ -58,10 +60,7 @@ final class SourceEtcd {
 
     /** The cluster's ID, and the revisions of the keys and of the users. etcd 3.4 does not tell the latter. */
     Doc readState() {
-        var header = ask("get", "/", "--keys-only").at("header");
-        if (header.number("revision") == 0) {
-            throw new Failure("etcdctl has printed no revision of " + source.name());
-        }
+        var header = readHeader(source.pod());
         return Doc.NONE
                 .with("clusterId", header.text("cluster_id"))
                 .with("revision", header.number("revision"))
@@ -70,12 +69,55 @@ final class SourceEtcd {
                         version.startsWith("3.4.") ? 0 : ask("auth", "status").number("authRevision"));
     }
 
+    /**
+     * Fails if the pods have different data, because the snapshot is of one pod. A pod that restarts empty can form a second cluster,
+     * even with the same ID. Within one cluster, no read gives a lower revision than the read before it.
+     */
+    void requireOneCluster() {
+        for (var other : source.otherPods()) {
+            var before = readHeader(source.pod());
+            var header = readHeader(other);
+            if (!header.is("cluster_id", before.text("cluster_id"))
+                    || header.number("revision") < before.number("revision")
+                    || header.number("revision") > readHeader(source.pod()).number("revision")) {
+                throw new Failure(
+                        "the pods of " + source.name() + " do not have the same data: " + describe(source.pod(), before)
+                                + ", and " + describe(other, header) + ".\n"
+                                + "Repair the old cluster, or migrate with manifests, and name the pod with the right data in spec.endpoints.");
+            }
+        }
+    }
+
+    private static String describe(Doc member, Doc header) {
+        return member.name() + " has revision " + header.text("revision") + " of the cluster "
+                + Long.toHexString(header.number("cluster_id"));
+    }
+
+    private Doc readHeader(Doc member) {
+        var header = ask(member, "get", "/", "--keys-only").at("header");
+        if (header.number("revision") == 0) {
+            throw new Failure("etcdctl has printed no revision of " + member.name());
+        }
+        return header;
+    }
+
     /** Waits until the sessions of stopped applications have expired, and fails as soon as a client writes. */
     void awaitQuiet(Wait wait) {
-        var host = kubectl.host();
         var before = readState();
-        var quietAt = host.now().plus(QUIET);
         wait.show("Checking that no client writes to " + source.name());
+        findRenewal(wait, QUIET, state -> requireUnused(before, state))
+                .ifPresent(renewal -> new Terminal(kubectl.host()).tell("warning: " + renewal));
+    }
+
+    /**
+     * Waits for short leases to expire, and describes those that do not. A renewal raises no revision.
+     *
+     * @param least how long to wait even without leases
+     * @param check is called with each result of {@link #readState} meanwhile
+     */
+    Optional<String> findRenewal(Wait wait, Duration least, Consumer<Doc> check) {
+        var host = kubectl.host();
+        var quietAt = host.now().plus(least);
         var sessions = new ArrayList<>(listLeases().stream()
                 .limit(MOST_LEASES)
                 .map(id -> ask("lease", "timetolive", "--keys", "--", Long.toString(id, 16)))
@@ -88,20 +130,20 @@ final class SourceEtcd {
                         .orElse(0);
         var expiredAt = host.now().plusSeconds(seconds);
         wait.until(this::readState, state -> {
-            requireUnused(before, state);
+            check.accept(state);
             var now = host.now();
             if (!sessions.isEmpty()) {
                 wait.show("Waiting up to " + seconds + "s for leases to expire");
                 var alive = listLeases();
                 sessions.removeIf(lease -> !alive.contains(lease.number("id")));
             }
-            return now.isAfter(quietAt) && (sessions.isEmpty() || now.isAfter(expiredAt));
+            return !now.isBefore(quietAt) && (sessions.isEmpty() || now.isAfter(expiredAt));
         });
-        if (!sessions.isEmpty()) {
-            new Terminal(host)
-                    .tell("warning: a client is still running, and renews the lease of "
-                            + nameKeys(sessions.stream().flatMap(lease -> lease.list("keys").stream())));
-        }
+        return sessions.isEmpty()
+                ? Optional.empty()
+                : Optional.of("a client is still running, and renews the lease of "
+                        + nameKeys(sessions.stream().flatMap(lease -> lease.list("keys").stream()))
+                        + ". In the new cluster, the lease expires with its keys.");
     }
 
     /** Fails if a client has written between two results of {@link #readState}. */
@@ -156,7 +198,8 @@ final class SourceEtcd {
     /** The first answer of a watch, which has whole revisions. It has no events if the revision is compacted. */
     private List<Doc> readEvents(long revision) {
         var watch = kubectl.host()
-                .start(kubectl.command(etcdctl("watch", "", "--prefix", "--prev-kv", "--rev=" + revision)));
+                .start(kubectl.command(
+                        etcdctl(source.pod(), "watch", "", "--prefix", "--prev-kv", "--rev=" + revision)));
         watch.stop().run();
         var answer = Doc.parse(watch.firstLine());
         if (!answer.exists()) {
@@ -178,11 +221,15 @@ final class SourceEtcd {
     }
 
     private Doc ask(String... arguments) {
+        return ask(source.pod(), arguments);
+    }
+
+    private Doc ask(Doc member, String... arguments) {
         String output;
         try {
-            output = kubectl.run(etcdctl(arguments).toArray(String[]::new));
+            output = kubectl.run(etcdctl(member, arguments).toArray(String[]::new));
         } catch (Failure e) {
-            throw e.isForbidden() ? e : new Failure(source.pod().name() + " cannot be read: " + dropLog(e.text()));
+            throw e.isForbidden() ? e : new Failure(member.name() + " cannot be read: " + dropLog(e.text()));
         }
         var answer = Doc.parse("{\"answer\":" + output + "}").at("answer"); // some answers are lists
         if (!answer.exists()) {
@@ -204,7 +251,7 @@ final class SourceEtcd {
         return cause.isEmpty() || cause.endsWith(error) ? error : error + " (" + cause + ")";
     }
 
-    private List<String> etcdctl(String... arguments) {
+    private List<String> etcdctl(Doc member, String... arguments) {
         return Stream.concat(
                         Stream.of(
                                 "exec",
@@ -212,6 +259,7 @@ final class SourceEtcd {
                                 "--container=" + source.container().text("name"),
                                 "--",
                                 "etcdctl",
+                                "--endpoints=" + access.findEndpoint(source, member),
                                 "--write-out=json",
                                 "--dial-timeout=10s",
                                 "--command-timeout=20s"),

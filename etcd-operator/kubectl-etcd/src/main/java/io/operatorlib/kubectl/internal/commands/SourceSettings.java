@@ -51,7 +51,16 @@ record SourceSettings(Map<String, String> values, Map<String, Doc> secrets, Stri
         values.putAll(parseFlags(words));
         // Bitnami's image writes the variables ETCD_CFG_* into a file. With a file, etcd ignores flags and variables
         boolean hasFile = values.keySet().stream().anyMatch(name -> name.matches("config-file|cfg-.*"));
-        return new SourceSettings(values, secrets, hasFile ? "a configuration file" : "");
+        return new SourceSettings(
+                values, secrets, hasFile || mountsConfiguration(pod, container) ? "a configuration file" : "");
+    }
+
+    /** Bitnami's image looks for a file in this folder without any flag. If there is no configuration, its chart mounts an emptyDir. */
+    private static boolean mountsConfiguration(Doc pod, Doc container) {
+        return container.list("volumeMounts").stream()
+                .filter(mount -> mount.text("mountPath").matches("/opt/bitnami/etcd/conf(/.*)?"))
+                .anyMatch(mount ->
+                        !pod.find("spec.volumes", "name", mount.text("name")).has("emptyDir"));
     }
 
     /** Empty if it is not set. */

@@ -13,9 +13,11 @@ import java.util.stream.Stream;
  * The StatefulSet from which a migration reads.
  *
  * @param pod a ready member. Its settings count, because the template may have edits that were never rolled out
- * @param container etcd's container in that pod
+ * @param otherPods the other ready members
+ * @param container etcd's container in {@code pod}
  */
-record SourceStatefulSet(Kubectl kubectl, Doc object, Doc pod, Doc container, SourceSettings settings) {
+record SourceStatefulSet(
+        Kubectl kubectl, Doc object, Doc pod, List<Doc> otherPods, Doc container, SourceSettings settings) {
     static SourceStatefulSet read(Kubectl given, String name) {
         var object = given.get("statefulsets", name);
         if (!object.exists()) {
@@ -24,11 +26,14 @@ record SourceStatefulSet(Kubectl kubectl, Doc object, Doc pod, Doc container, So
                     + given.in("").suggest("get", "statefulsets", "-A"));
         }
         var kubectl = given.in(object.text("metadata.namespace"));
-        var pod = kubectl.list("pods").stream()
+        var ready = kubectl.list("pods").stream()
                 .filter(any -> any.find("metadata.ownerReferences", "uid", object.text("metadata.uid"))
                         .exists())
                 .filter(Resources::isReady)
-                .min(Comparator.comparing(Doc::name))
+                .sorted(Comparator.comparing(Doc::name))
+                .toList();
+        var pod = ready.stream()
+                .findFirst()
                 .orElseThrow(() -> new Failure("the StatefulSet " + name
                         + " has no ready pod. Stop only the applications: etcd must keep running"));
         var declared = object.list("spec.template.spec.containers");
@@ -40,7 +45,13 @@ record SourceStatefulSet(Kubectl kubectl, Doc object, Doc pod, Doc container, So
             throw new Failure("the StatefulSet " + name
                     + " has several containers, and none is named etcd. Check its name, or migrate with manifests");
         }
-        return new SourceStatefulSet(kubectl, object, pod, container, SourceSettings.read(kubectl, pod, container));
+        return new SourceStatefulSet(
+                kubectl,
+                object,
+                pod,
+                ready.subList(1, ready.size()),
+                container,
+                SourceSettings.read(kubectl, pod, container));
     }
 
     String name() {
@@ -48,14 +59,15 @@ record SourceStatefulSet(Kubectl kubectl, Doc object, Doc pod, Doc container, So
     }
 
     /** The member's own DNS name if it advertises one, because its certificate is valid for that. Otherwise the pod's address. */
-    String findEndpoint() {
-        String address = pod.text("status.podIP");
+    String findEndpoint(Doc member) {
+        String address = member.text("status.podIP");
         String listening = listUrls("listen-client-urls")
                 .filter(url -> url.matches("https?://(?!localhost:|127\\.0\\.0\\.1:).*:\\d+"))
                 .findFirst()
                 .orElse("http://:2379");
         return listUrls("advertise-client-urls")
                 .filter(url -> url.contains("://" + pod.name() + "."))
+                .map(url -> url.replace("://" + pod.name() + ".", "://" + member.name() + "."))
                 .findFirst()
                 .orElse(listening.replaceFirst(
                         "//.*:", "//" + (address.contains(":") ? "[" + address + "]" : address) + ":"));

@@ -15,6 +15,7 @@ final class FakeSource {
     static final String MIGRATE = "migrate old --to fresh";
     static final String CLUSTER = "etcdclusters/fresh";
     static final String BACKUP = "etcdbackups/fresh-migration";
+    static final String RECORD = "configmaps/fresh-latch";
 
     /** The remaining seconds of each lease. Each has the key /session. */
     final Map<Long, Integer> leases = new HashMap<>();
@@ -71,6 +72,14 @@ final class FakeSource {
             host.report(BACKUP, "Ready", true, "SnapshotStored", "stored");
         }
         if (host.get(CLUSTER).exists()) {
+            if (!host.get(CLUSTER).condition("Ready").is("status", "True")) {
+                host.set(
+                        RECORD,
+                        "data.restore",
+                        Doc.NONE
+                                .with("source", host.get(CLUSTER).at("spec.restoreFrom"))
+                                .toString());
+            }
             host.report(CLUSTER, "Ready", true, "AllServing", "all serve");
         }
     }

@@ -6,6 +6,7 @@ import static io.operatorlib.kubectl.internal.commands.FakeSource.MIGRATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.kubectl.internal.io.Doc;
+import io.operatorlib.kubectl.internal.io.Host;
 import io.operatorlib.kubectl.internal.io.Interruption;
 import java.util.HashMap;
 import java.util.Map;
@@ -153,6 +154,56 @@ class MigrateCommandTest {
     }
 
     @Test
+    void theCheckFailsWhileAClientRenewsALease() {
+        host.expect(0, MIGRATE);
+        old.leases.put(27L, 10);
+        assertThat(host.expect(1, MIGRATE + " --check"))
+                .contains("renews the lease of /session")
+                .doesNotContain("delete");
+
+        host.onSleep = old.leases::clear;
+        host.expect(0, MIGRATE + " --check");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{cluster_id: 8, revision: 2}", "{cluster_id: 9, revision: 1}", "{cluster_id: 9, revision: 3}"})
+    void podsWithDifferentDataAreRefused(String header) {
+        old.put("/first");
+        old.configure("{args: ['--advertise-client-urls=http://old-0.peers:2379']}");
+        host.objects.put("pods/old-1", host.get("pods/old-0").with("metadata.name", "old-1"));
+        var oneCluster = host.onExec;
+        host.onExec = command -> command.contains("--endpoints=http://old-1.peers:2379")
+                ? new Host.Result(0, "{header: " + header + "}", "")
+                : oneCluster.apply(command);
+        assertThat(runWithoutEffect(1, MIGRATE)).contains("do not have the same data", "old-1 has revision");
+
+        host.onExec = command -> {
+            old.put("/between-any-two-reads");
+            return oneCluster.apply(command);
+        };
+        host.expect(0, MIGRATE + " --rehearse");
+    }
+
+    @Test
+    void aClusterThatStartedWithoutTheSnapshotNeverPassesForTheMigration() {
+        host.onSleep = () -> {
+            removeRestoreFrom();
+            old.operate();
+        };
+        assertThat(host.expect(1, MIGRATE)).contains("did not start from the snapshot");
+        assertThat(host.expect(1, MIGRATE + " --check")).contains("not complete");
+
+        PrintedCommand.find(host, host.expect(1, MIGRATE), "migrate again").runKubectl("delete");
+        host.onSleep = () -> {
+            old.operate();
+            removeRestoreFrom(); // harmless after the restore
+        };
+        host.expect(0, MIGRATE);
+        host.expect(0, MIGRATE + " --check");
+    }
+
+    @Test
     void aWrongPasswordNamesItsSecretAndAnotherSecretIsUsedAsItIs() {
         old.refusal = "etcdserver: authentication failed";
         assertThat(runWithoutEffect(1, MIGRATE))
@@ -254,6 +305,12 @@ class MigrateCommandTest {
         assertThat(host.calls).isEmpty();
     }
 
+    private void removeRestoreFrom() {
+        host.objects.computeIfPresent(
+                CLUSTER,
+                (key, cluster) -> cluster.with("spec", cluster.at("spec").without("restoreFrom")));
+    }
+
     private void writeOnceThereIs(String key) {
         host.onSleep = () -> {
             old.operate();
@@ -278,10 +335,13 @@ class MigrateCommandTest {
         assertThat(host.get(CLUSTER).has("spec.restoreFrom")).isFalse();
     }
 
-    /** Without the Lease, and the pods that Kubernetes would delete with their Job. */
+    /** Without the operator's Lease and bootstrap record, and the pods that Kubernetes would delete with their Job. */
     private static Map<String, Doc> listObjects(FakeHost host) {
         var objects = new HashMap<>(host.objects);
-        objects.keySet().removeIf(key -> key.equals(FakeHost.LEASE) || key.startsWith("pods/old-migrate-"));
+        objects.keySet()
+                .removeIf(key -> key.equals(FakeHost.LEASE)
+                        || key.equals(FakeSource.RECORD)
+                        || key.startsWith("pods/old-migrate-"));
         return objects;
     }
 }

@@ -80,6 +80,35 @@ class MigrationPlanTest {
     }
 
     @Test
+    void aConfigurationThatTheChartMountsMustBeStated() {
+        old.configure("{volumeMounts: [{name: conf, mountPath: '/opt/bitnami/etcd/conf/'}]}");
+        host.set("pods/old-0", "spec.volumes", List.of(Doc.parse("{name: conf, configMap: {name: mine}}")));
+        assertThat(host.expect(1, MIGRATE)).contains("a configuration file");
+
+        host.set("pods/old-0", "spec.volumes", List.of(Doc.parse("{name: conf, emptyDir: {}}")));
+        host.expect(0, MIGRATE);
+    }
+
+    @Test
+    void signedTokensReplaceTheOldKey() {
+        old.configure("{args: ['--auth-token=jwt,priv-key=/secrets/key.pem']}");
+        migrateWith("{options: {signedTokens: true}}");
+        assertThat(spec().only("options", "pod")).isEqualTo(Doc.parse("{options: {signedTokens: true}}"));
+        assertThat(host.keys("secrets")).containsExactly("secrets/old");
+    }
+
+    @Test
+    void theTokenKeyIsMountedBesideTheUsersPodTemplate() {
+        old.configure("{args: ['--auth-token=jwt,priv-key=/secrets/key.pem']}");
+        migrateWith(
+                "{pod: {template: {spec: {containers: [{name: etcd, env: [{name: GOGC}]}], volumes: [{name: mine}]}}}}");
+        assertThat(spec().at("pod.template.spec")).isEqualTo(Doc.parse("""
+                {containers: [{name: etcd, env: [{name: GOGC}],
+                   volumeMounts: [{name: imported-key, mountPath: '/etc/etcd-imported-key', readOnly: true}]}],
+                 volumes: [{name: imported-key, secret: {secretName: fresh-imported-key}}, {name: mine}]}"""));
+    }
+
+    @Test
     void aVersionThatCannotRestoreMustBeReplacedAndNullRemovesAField() {
         old.version = "3.5.9";
         assertThat(host.expect(1, MIGRATE)).contains("3.5.10 or later");

@@ -13,7 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- a main class of this module; docs/project/benchmarks.md lists them -->
+    <!-- a main class of this module; README.md and docs/project/benchmarks.md list them -->
     <benchmark>HeapPerPod</benchmark>
     <options>-XX:+UseSerialGC -Xmx512m</options>
   </properties>

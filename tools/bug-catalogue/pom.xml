@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The bug catalogue: see docs/testing/bug-catalogue.md. It is no module of the project, so that it can measure the kit of any commit. -->
+<!-- The bug catalogue: see tools/bug-catalogue/README.md. It is no module of the project, so that it can measure the kit of any commit. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>com.example</groupId>

@@ -16,7 +16,6 @@ exclude_docs: |
   !/pictures/*.svg
 not_in_nav: |
   /contributing/decisions/
-  /crash-test/bugs/
 validation:
   absolute_links: warn
   anchors: warn

@@ -113,7 +113,8 @@ class NamesInPagesTest {
 
     @Test
     void faultsHaveTheseNames() {
-        String page = String.valueOf(repository.pages().get(Path.of("docs/testing/faults.md")));
+        String page = repository.pages().get(Path.of("docs/testing/faults.md"))
+                + repository.pages().get(Path.of("docs/contributing/etcd-invariants.md"));
         assertThat(code(page))
                 .filteredOn(name -> name.matches("[A-Za-z'-]+( [A-Za-z'-]+)+"))
                 .hasSizeGreaterThan(30)

@@ -20,7 +20,7 @@ import testsupport.Checkout;
 
 /** Every trap has its row in the index, and every row tests that are there. */
 class TrapIndexTest {
-    private static final Path INDEX = Checkout.file("docs/contributing/pitfalls-in-client-java.md");
+    private static final Path INDEX = Checkout.file("operator-lib/engine-tests/pitfalls-in-client-java.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (T\\d+[a-e]?) \\|[^|]*\\|([^|]*)\\|$");
     private static final Pattern NAMED = Pattern.compile("`(\\w+)#(\\w+)`");
     private static final Pattern TEST = Pattern.compile("(?m)^ +void (t(\\d+[a-e]?)_\\w+|trap\\d+\\w+)\\(");

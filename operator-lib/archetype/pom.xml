@@ -37,7 +37,7 @@
           <delimiters>
             <delimiter>@</delimiter>
           </delimiters>
-          <!-- these would drop .gitattributes, here and from the jar -->
+          <!-- these would drop .gitattributes and .gitignore, here and from the jar -->
           <addDefaultExcludes>false</addDefaultExcludes>
         </configuration>
       </plugin>

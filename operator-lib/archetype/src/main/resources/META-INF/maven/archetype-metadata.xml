@@ -29,6 +29,7 @@
       <directory></directory>
       <includes>
         <include>.gitattributes</include>
+        <include>.gitignore</include>
         <include>Dockerfile</include>
         <include>example.yaml</include>
         <include>README.md</include>

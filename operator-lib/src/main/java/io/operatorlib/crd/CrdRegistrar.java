@@ -215,7 +215,7 @@ public final class CrdRegistrar {
             LOG.info(
                     "the CRD was applied crd={} release={}",
                     crd,
-                    crd.release().map(Release::text).orElse(""));
+                    crd.release().map(Release::text).orElse("none"));
             return now;
         } catch (ApiException e) {
             if (e.code() == 403) {

@@ -1,5 +1,6 @@
 package io.operatorlib.internal;
 
+import com.google.common.net.InetAddresses;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
@@ -12,6 +13,7 @@ import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
@@ -63,7 +65,7 @@ public final class OperatorProcess {
                 Log.LOG.info(
                         "started operator={} http={}",
                         name,
-                        running.httpAddress().map(Object::toString).orElse("none"));
+                        running.httpAddress().map(OperatorProcess::describe).orElse("none"));
                 termination.await();
                 Log.LOG.info("stopping operator={}", name);
             } finally {
@@ -105,5 +107,11 @@ public final class OperatorProcess {
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** An address for the log, such as {@code 10.0.0.7:8080}, or {@code *:8080} for all interfaces. */
+    private static String describe(InetSocketAddress socket) {
+        var address = socket.getAddress();
+        return (address.isAnyLocalAddress() ? "*" : InetAddresses.toUriString(address)) + ":" + socket.getPort();
     }
 }

@@ -72,6 +72,7 @@ class TutorialE2E {
         follow(pages, user, place, work, clone, Map.of("MAVEN_OPTS", maven));
 
         assertThat(work.resolve("website-operator/.gitattributes")).content().contains("eol=lf");
+        assertThat(work.resolve("website-operator/.gitignore")).content().contains("target/");
         assertThat(Files.getOwner(work.resolve("website-operator/target")).getName())
                 .isNotEqualTo("root");
     }

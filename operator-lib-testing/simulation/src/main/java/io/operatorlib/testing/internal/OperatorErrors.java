@@ -90,7 +90,7 @@ public final class OperatorErrors {
             lines.add(EXCEPTION + shorten(exception));
         }
         if (!refusedWrite.isEmpty()) {
-            lines.add(REFUSAL + refusedWrite + ": "
+            lines.add(REFUSAL + LongNames.shortenIn(refusedWrite) + ": "
                     + shorten(refusal.startsWith("{") ? Json.text(Json.parse(refusal), "message") : refusal));
         }
         return lines;
@@ -107,7 +107,7 @@ public final class OperatorErrors {
     }
 
     private String shorten(String text) {
-        String line = generated.conceal(text).replace('\n', ' ');
+        String line = LongNames.shortenIn(generated.conceal(text)).replace('\n', ' ');
         return line.length() > WIDEST
                 ? line.substring(0, WIDEST / 2) + " ... " + line.substring(line.length() - WIDEST / 2)
                 : line;

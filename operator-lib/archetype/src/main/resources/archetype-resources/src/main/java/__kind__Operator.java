@@ -35,7 +35,6 @@ public final class ${kind}Operator {
         var ready = seen.owned(V1ConfigMap.class).size() == 1;
         return Plan.of(new ${kind}Status(ready))
                 .apply(page) // add further children here
-                .together()
                 .condition(Condition.ready(ready, "PageWritten", "the page is in a ConfigMap"));
     }
 

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.neighbours;
 
 import io.operatorlib.testing.apiserver.LoggedRequest;
+import io.operatorlib.testing.internal.LongNames;
 import io.operatorlib.testing.internal.state.Field;
 import java.util.Comparator;
 
@@ -11,9 +12,6 @@ import java.util.Comparator;
  * @param namespace empty for none
  */
 record ObjectId(String resource, String namespace, String name) implements Comparable<ObjectId> {
-    /** Longer names are shortened in reports. */
-    private static final int SHOWN = 70;
-
     private static final Comparator<ObjectId> ORDER = Comparator.comparing(ObjectId::resource)
             .thenComparing(ObjectId::namespace)
             .thenComparing(ObjectId::name);
@@ -67,8 +65,6 @@ record ObjectId(String resource, String namespace, String name) implements Compa
 
     @Override
     public String toString() {
-        String shown =
-                name.length() > SHOWN ? name.substring(0, SHOWN / 2) + "… (" + name.length() + " characters)" : name;
-        return resource + " " + (namespace.isEmpty() ? "" : namespace + "/") + shown;
+        return resource + " " + (namespace.isEmpty() ? "" : namespace + "/") + LongNames.shorten(name);
     }
 }

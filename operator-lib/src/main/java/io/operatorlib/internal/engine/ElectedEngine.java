@@ -41,7 +41,7 @@ public final class ElectedEngine implements RunningOperator {
     private static final Duration HAND_OVER = Duration.ofSeconds(5);
 
     /** The time between two attempts to stop an engine that has not ended. */
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration STOP_RETRY_DELAY = Duration.ofSeconds(1);
 
     /** Only an interrupt ends this wait. */
     private static final Duration FOR_EVER = Duration.ofDays(365);
@@ -107,7 +107,7 @@ public final class ElectedEngine implements RunningOperator {
                 time = Duration.ZERO;
                 continue;
             }
-            time = AGAIN;
+            time = STOP_RETRY_DELAY;
         }
     }
 

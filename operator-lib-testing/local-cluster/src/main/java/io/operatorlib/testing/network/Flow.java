@@ -11,13 +11,13 @@ import java.util.SplittableRandom;
 /** The bytes in transit in one direction of a connection. Used by one thread. */
 final class Flow {
     /** The maximum number of bytes in transit, like a socket's buffer; a sender of more has to wait. */
-    private static final int ROOM = 256 << 10;
+    private static final int BUFFER_BYTES = 256 << 10;
 
     /** Delays and losses are drawn for each piece. */
     private static final int PIECE = 16 << 10;
 
     /** What is lost is sent again after so long, then after twice as long, and so on, as Linux does. */
-    private static final Duration AGAIN = Duration.ofMillis(200);
+    private static final Duration RETRANSMISSION_DELAY = Duration.ofMillis(200);
 
     /** A piece that was lost so often gets through: it has taken 25 seconds, and most have given up. */
     private static final int MOST_LOSSES = 7;
@@ -42,7 +42,7 @@ final class Flow {
 
     /** Whether there is room for more data. */
     boolean takes() {
-        return !ended && !over && waiting < ROOM;
+        return !ended && !over && waiting < BUFFER_BYTES;
     }
 
     /** Whether the sender has closed its side, or is gone. */
@@ -95,7 +95,7 @@ final class Flow {
             takes += random.nextLong(traffic.jitter().toNanos() + 1);
         }
         for (int losses = 0; losses < MOST_LOSSES && random.nextDouble() < traffic.loss(); losses++) {
-            takes += AGAIN.toNanos() << losses;
+            takes += RETRANSMISSION_DELAY.toNanos() << losses;
         }
         lastDue = pieces.isEmpty() ? now + takes : Math.max(lastDue, now + takes);
         pieces.add(new Piece(bytes, lastDue));

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The event log of a run, in order: every switch between actors, every simulated call, the digest of every reply. Two
- * runs with the same {@link #hash()} and {@link #size()} were identical.
+ * runs with the same {@link #hash()} were identical.
  *
  * <p>Only the last lines are kept, and formatted when they are read: most runs succeed, and nobody reads their log.
  */
@@ -33,7 +33,6 @@ public final class EventLog {
     private final ArrayDeque<Entry> last = new ArrayDeque<>(KEPT);
     private final @Nullable Consumer<String> sink;
     private long hash = FNV_BASIS;
-    private long size;
 
     /** @param sink gets every line; null if nothing reads them all */
     EventLog(@Nullable Consumer<String> sink) {
@@ -42,7 +41,6 @@ public final class EventLog {
 
     /** Adds an event. */
     void add(long nanos, String actor, String what, long digest) {
-        size++;
         mix(nanos);
         hash = digest(hash, actor);
         hash = digest(hash, what);
@@ -67,10 +65,6 @@ public final class EventLog {
 
     long hash() {
         return hash;
-    }
-
-    long size() {
-        return size;
     }
 
     /** The last events, without the switches between actors. */

@@ -52,7 +52,10 @@ public final class ProtectedKeys {
                 : new TreeSet<>();
     }
 
-    /** A Secret that a plan deletes is not lost. This comes first, because after the deletion no plan names it any more. */
+    /**
+     * Forgets that a Secret was generated, so that its deletion is not reported as {@code SecretLost}. This comes first, because
+     * after the deletion no plan names the Secret any more.
+     */
     public void retire(ReconcileAttempt attempt, ObjectRef target, Snapshot<?, ?> from) {
         if (UnownedSecrets.isSecret(target.kind())) {
             objects.memory().remember(attempt, memoryOf(target, from), null, from);

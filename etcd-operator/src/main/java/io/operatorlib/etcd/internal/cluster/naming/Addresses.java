@@ -19,11 +19,6 @@ public final class Addresses {
         return cluster.name() + "-client";
     }
 
-    /** Where other members reach a member in plain text. */
-    public static String peerUrl(Meta cluster, String member) {
-        return peerUrl(cluster, member, false);
-    }
-
     /** Where other members reach a member. */
     public static String peerUrl(Meta cluster, String member, boolean encrypted) {
         return scheme(encrypted) + host(cluster, member) + ":"
@@ -37,12 +32,6 @@ public final class Addresses {
 
     public static String clientUrl(Meta cluster, String member, boolean encrypted) {
         return scheme(encrypted) + host(cluster, member) + ":" + EtcdCluster.CLIENT_PORT;
-    }
-
-    /** The URL of the Service for clients. */
-    public static String clientUrl(Meta cluster, boolean encrypted) {
-        return scheme(encrypted) + clientService(cluster) + "." + cluster.namespace() + ".svc:"
-                + EtcdCluster.CLIENT_PORT;
     }
 
     /**

@@ -73,25 +73,33 @@ public record PodHealth(
                 || Pods.condition(pod, "DisruptionTarget")
                         .filter(any -> "DeletionByTaintManager".equals(any.getReason()))
                         .isPresent();
+        boolean evicted = Pods.condition(pod, "DisruptionTarget")
+                .filter(any -> "EvictionByEvictionAPI".equals(any.getReason()))
+                .isPresent();
+        boolean lacksImage = lacksImage(pod);
+        boolean restartedForImage =
+                etcd.filter(container -> isRestartedForImage(pod, container)).isPresent();
+        boolean starting =
+                etcd.filter(container -> isStarting(container, time(ready))).isPresent();
+        boolean withoutData = etcd.filter(container -> state(container).getRunning() == null)
+                .flatMap(PodHealth::lastExit)
+                .filter(exit -> TerminationCause.isMissingData(exit, joining))
+                .isPresent();
+        boolean unreadySinceDataLoss = etcd.filter(container -> !hasBeenReady(container, time(ready)))
+                .flatMap(PodHealth::lastExit)
+                .filter(exit -> TerminationCause.isMissingData(exit, joining || justJoined))
+                .isPresent();
         return new PodHealth(
                 Optional.ofNullable(pod.getSpec()).map(V1PodSpec::getNodeName).orElse(""),
                 time(ready),
                 time(Pods.condition(pod, "PodScheduled").filter(any -> "Unschedulable".equals(any.getReason()))),
                 nodeAway,
-                Pods.condition(pod, "DisruptionTarget")
-                        .filter(any -> "EvictionByEvictionAPI".equals(any.getReason()))
-                        .isPresent(),
-                lacksImage(pod),
-                etcd.filter(container -> isRestartedForImage(pod, container)).isPresent(),
-                etcd.filter(container -> isStarting(container, time(ready))).isPresent(),
-                etcd.filter(container -> state(container).getRunning() == null)
-                        .flatMap(PodHealth::lastExit)
-                        .filter(exit -> TerminationCause.isMissingData(exit, joining))
-                        .isPresent(),
-                etcd.filter(container -> !hasBeenReady(container, time(ready)))
-                        .flatMap(PodHealth::lastExit)
-                        .filter(exit -> TerminationCause.isMissingData(exit, joining || justJoined))
-                        .isPresent(),
+                evicted,
+                lacksImage,
+                restartedForImage,
+                starting,
+                withoutData,
+                unreadySinceDataLoss,
                 MemberProbes.killsWithoutReadsAfter(pod).orElse(null));
     }
 

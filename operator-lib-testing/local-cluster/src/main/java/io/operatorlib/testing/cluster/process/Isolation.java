@@ -114,13 +114,13 @@ record Isolation(Unshare way, Path setpriv, Path mount, boolean mapsUsers) {
         return List.of(tool("unshare").toString(), "--user", "--map-user=" + uid, "--map-group=" + gid, "--");
     }
 
-    /** What a command is to be put behind so that it runs, as process 1, in namespaces of its own. */
+    /** The prefix with which a command runs, as process 1, in namespaces of its own. */
     List<String> enter() {
         return endWithParent(way.create(List.of("--mount", "--uts", "--ipc", "--pid", "--fork", "--kill-child")));
     }
 
     /**
-     * What a command is to be put behind so that it runs in the namespaces of a container.
+     * The prefix with which a command runs in the namespaces of a container.
      *
      * @param outside the process that has made the namespaces; only its user namespace has the right to join them
      * @param inside the container's process 1
@@ -142,7 +142,7 @@ record Isolation(Unshare way, Path setpriv, Path mount, boolean mapsUsers) {
     }
 
     /**
-     * What a command in a container's namespaces is to be put behind so that the terminal which it was given is its own:
+     * The prefix with which a command in a container's namespaces takes over the terminal that it was given:
      * the terminal's session began outside, where a shell's job control cannot see it. Only root can take it over;
      * elsewhere a shell complains when it ends.
      */
@@ -150,7 +150,7 @@ record Isolation(Unshare way, Path setpriv, Path mount, boolean mapsUsers) {
         return root() ? List.of(tool("setsid").toString(), "--ctty") : List.of();
     }
 
-    /** What the program itself is to be put behind so that it runs as that user and still dies with its parent. */
+    /** The prefix with which the program itself runs as that user and still dies with its parent. */
     List<String> as(Optional<Long> uid, Optional<Long> gid) {
         var command = new ArrayList<String>();
         if (mapsUsers) {

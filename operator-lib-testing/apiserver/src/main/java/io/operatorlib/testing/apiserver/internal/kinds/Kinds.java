@@ -60,13 +60,6 @@ public final class Kinds {
                 .anyMatch(kind -> kind.group().equals(group) && kind.version().equals(version));
     }
 
-    /** Finds a kind at any of its versions. */
-    Optional<ServedKind> find(String group, String plural) {
-        return all().stream()
-                .filter(kind -> kind.group().equals(group) && kind.plural().equals(plural))
-                .findFirst();
-    }
-
     /** All kinds, ordered by group, version and plural. */
     public List<ServedKind> all() {
         return List.copyOf(served.values());

@@ -113,12 +113,6 @@ public record FieldSet(boolean member, Map<String, FieldSet> children) {
         return new FieldSet(member, rest);
     }
 
-    /** Keeps only a path and everything below it. */
-    FieldSet only(String edge) {
-        FieldSet below = children.get(edge);
-        return below == null ? EMPTY : new FieldSet(false, Map.of(edge, below));
-    }
-
     private static String[] tail(String[] path) {
         return java.util.Arrays.copyOfRange(path, 1, path.length);
     }

@@ -118,10 +118,6 @@ public final class PodWorker {
         return pod;
     }
 
-    String address() {
-        return address;
-    }
-
     /** Tells whether there is nothing left to do, ever. */
     public boolean removed() {
         return removed;

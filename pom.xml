@@ -61,8 +61,8 @@
     <kotlin.version>2.4.21</kotlin.version>
     <!-- that of OkHttp's kotlin-stdlib -->
     <kotlin-metadata.version>2.1.21</kotlin-metadata.version>
-    <!-- that of Spring Boot 3: classes that are compiled against 1.18 call overloads that it does not have -->
     <luaj.version>3.0.1</luaj.version>
+    <!-- that of Spring Boot 3: classes that are compiled against 1.18 call overloads that it does not have -->
     <micrometer.version>1.15.12</micrometer.version>
     <msal4j.version>1.23.1</msal4j.version>
     <netty.version>4.2.21.Final</netty.version>

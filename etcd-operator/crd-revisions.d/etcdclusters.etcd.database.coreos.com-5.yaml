@@ -984,7 +984,7 @@ spec:
                       acceptUnproven:
                         type: boolean
                         description: "Whether to restore the changes although a member's hash contradicts them, as after a fault of that member's disk. Default: false."
-                    description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: a snapshot, which must be named if the store has later changes."
+                    description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: a snapshot, without the changes after it."
                 x-kubernetes-validations:
                 - rule: "has(self.snapshot) && self.snapshot == '' || has(self.file) && self.file == '' || (!has(self.snapshot) || !has(self.file))"
                   message: "set either snapshot or file, not both"

@@ -7,8 +7,11 @@ package io.operatorlib;
  * Operator.named("wiki-operator").defaults(Defaults.V0_4)
  * }</pre>
  *
- * <p>An upgrade of the library never changes the rules of your operator. A release with better rules adds a constant, and you select
- * it when you are ready.
+ * <p>An upgrade of the library never changes the rules that you have selected. A release with better rules adds a constant, and you
+ * select it when you are ready.
+ *
+ * <p>An operator that was written for 0.2.0 needs the environment variable {@code OPERATOR_LIB_COMPATIBILITY=0.2.0}, because
+ * {@link #V0_2} differs from that release in some cases. The manual's upgrade page has the steps.
  */
 public enum Defaults {
     /** The rules of an operator that does not call {@link Operator#defaults}. They infer a cleanup from the form of a plan. */

@@ -62,7 +62,8 @@ public final class GeneratedSecret {
 
     /**
      * Begins with the metadata, the type and the fixed values of the Secret. Labels, annotations and fixed values that are
-     * new in a later template are added. Existing ones are changed only with {@link #synced}.
+     * new in a later template are added. Existing ones follow the template too; with {@link Defaults#V0_2}, they do so only
+     * with {@link #synced}.
      *
      * @throws IllegalArgumentException if the Secret has no name, or was read from the API
      */

@@ -128,6 +128,18 @@ class PagesTest {
     }
 
     @Test
+    void everyToolIsInTheIndexOfTools() throws IOException {
+        var links = Repository.files().stream()
+                .filter(file -> file.startsWith("tools"))
+                .map(file -> file.getName(1).toString())
+                .filter(name -> !name.equals("README.md") && !name.startsWith("."))
+                .map(name -> "[" + name + "](")
+                .distinct()
+                .toList();
+        assertThat(Checkout.file("tools/README.md")).content().contains(links);
+    }
+
+    @Test
     void aClassThatIsNamedIsTheOneThatTheLinkLeadsTo() throws IOException {
         for (Path page : files(".md")) {
             var links = CLASS_LINK.matcher(Files.readString(page));

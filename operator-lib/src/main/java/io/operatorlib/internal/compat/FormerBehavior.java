@@ -12,7 +12,7 @@ import java.util.Set;
  * <p>A release does not imply the later ones, because programs of 0.2.0 set {@code 765abb2c} too, for example to keep the Java names
  * of their fields. {@code 765abb2c,f42bc985} selects the cases of both.
  *
- * <p>The list is closed: a new meaning gets a new name or an option.
+ * <p>The list is closed: a new meaning gets a new name, or depends on the next {@link io.operatorlib.Defaults}.
  */
 public enum FormerBehavior {
     /** An apply removes only fields of an earlier apply, not those that the operator has created or patched. */

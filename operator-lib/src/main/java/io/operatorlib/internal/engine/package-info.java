@@ -11,6 +11,8 @@
  *   <li>{@code plan}: carrying out a plan; the manual's page on the architecture lists the packages that it uses
  *   <li>{@code external}: polling the state of external systems
  *   <li>{@code monitor}: metrics, log, explanations, and the search for lost resources
+ *   <li>{@code events}: the Kubernetes Events that plans emit
+ *   <li>{@code shard}: dividing the resources among several installations
  * </ul>
  *
  * <p>The package {@code dryrun} runs an engine that writes nothing.

@@ -147,8 +147,8 @@ public record RestoreSource(
 
         public static final String DESCRIPTION =
                 "The state to restore from a continuous backup: set one of time, revision and latest."
-                        + " The replay starts from snapshot, if that is set. Default: a snapshot, which must be named"
-                        + " if the store has later changes.";
+                        + " The replay starts from snapshot, if that is set. Default: a snapshot, without the"
+                        + " changes after it.";
 
         public Point {
             time = EmptyValues.text(time);

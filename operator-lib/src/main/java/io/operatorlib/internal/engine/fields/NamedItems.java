@@ -5,8 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 
 /**
  * Merges lists of items with names, such as the containers of a pod, by their names. A JSON merge patch can only replace a
@@ -14,6 +13,9 @@ import java.util.Map;
  */
 public final class NamedItems {
     private static final String NAME = "name";
+
+    /** Tells items with one name apart, such as the mounts of a volume, or the subjects of a RoleBinding. */
+    private static final List<String> FULL_KEY = List.of(NAME, "mountPath", "kind", "namespace", "port");
 
     private NamedItems() {}
 
@@ -55,17 +57,40 @@ public final class NamedItems {
     }
 
     private static JsonArray mergeItems(JsonArray live, JsonArray patch) {
-        Map<JsonElement, JsonObject> items = new LinkedHashMap<>();
-        live.forEach(item -> items.put(item.getAsJsonObject().get(NAME), item.getAsJsonObject()));
+        var result = new JsonArray();
+        result.addAll(live);
         for (JsonElement item : patch) {
             JsonObject change = item.getAsJsonObject();
-            JsonObject there = items.getOrDefault(change.get(NAME), new JsonObject());
-            items.put(
-                    change.get(NAME),
-                    Json.merged(there, resolved(there, change)).getAsJsonObject());
+            List<String> keys = repeatsName(live, change) || repeatsName(patch, change) ? FULL_KEY : List.of(NAME);
+            int index = findLast(result, change, keys);
+            if (index < 0) {
+                index = result.size();
+                result.add(new JsonObject());
+            }
+            JsonObject there = result.get(index).getAsJsonObject();
+            result.set(index, Json.merged(there, resolved(there, change)));
         }
-        var result = new JsonArray();
-        items.values().forEach(result::add);
         return result;
+    }
+
+    private static boolean repeatsName(JsonArray list, JsonObject change) {
+        return list.asList().stream()
+                        .filter(item -> agrees(item, change, List.of(NAME)))
+                        .count()
+                > 1;
+    }
+
+    /** The index, or -1. Of two variables with one name, the last one counts. */
+    private static int findLast(JsonArray list, JsonObject change, List<String> keys) {
+        int index = list.size() - 1;
+        while (index >= 0 && !agrees(list.get(index), change, keys)) {
+            index--;
+        }
+        return index;
+    }
+
+    private static boolean agrees(JsonElement item, JsonObject change, List<String> keys) {
+        return keys.stream()
+                .allMatch(key -> Json.at(change, key) == null || Json.equal(Json.at(item, key), change.get(key)));
     }
 }

@@ -90,6 +90,12 @@ record PodUser(KubeClient client) {
         assertThat(create(copy).get("spec")).as("after a second call").isEqualTo(pod.get("spec"));
         patch(copy, "spec: {activeDeadlineSeconds: 900}");
 
+        String occupied =
+                pod("namespace: default, name: occupied, " + LABELLED).replace("mountPath: /b", "mountPath: /logs");
+        assertThatThrownBy(() -> create(parse(occupied)))
+                .hasMessageContaining(
+                        "the webhook mounts the volume logs at /logs: mount the volume data at another path");
+
         JsonObject plain = createPod("namespace: default, name: plain");
         assertThat(hasSidecar(plain)).isFalse();
         assertThatThrownBy(() -> patch(plain, "metadata: {" + LABELLED + "}")).hasMessageContaining("only a new pod");

@@ -184,6 +184,8 @@ public final class AdmissionReviews {
             return phase == AdmissionPhase.DEFAULT
                     ? mutate(webhook, typed, request)
                     : response(request, result(validator.orElseThrow().apply(typed)));
+        } catch (ObjectMerge.ConflictException e) {
+            return response(request, Verdict.allow().deny("spec", String.valueOf(e.getMessage())));
         } catch (AdmissionLookups.FailedException e) {
             return deny(503, "ServiceUnavailable", String.valueOf(e.getMessage()));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {

@@ -42,6 +42,26 @@ class ObjectMergeTest {
     }
 
     @Test
+    void aVariableLosesItsFormerSource() {
+        String plain = "{env: [{name: a, value: x}]}";
+        String referring = "{env: [{name: a, valueFrom: {secretKeyRef: {key: k}}}]}";
+        String other = referring.replace("secretKeyRef", "configMapKeyRef");
+        assertMerge(referring, plain, plain);
+        assertMerge(plain, referring, referring);
+        assertMerge(referring, other, other);
+    }
+
+    @Test
+    void aNodeMustMeetTheAffinityOfTheUserAndThatOfTheWebhook() {
+        String pools = "{nodeSelectorTerms: [{matchExpressions: [{key: a}]}, {matchExpressions: [{key: b}]}]}";
+        assertMerge("{}", pools, pools);
+        assertMerge(
+                "{nodeSelectorTerms: [{matchExpressions: [{key: zone}]}]}",
+                pools,
+                pools.replace("[{key", "[{key: zone}, {key"));
+    }
+
+    @Test
     void anItemWithoutAKeyIsRecognizedAfterItGotDefaults() {
         String defaulted = "{sources: [{serviceAccountToken: {path: a, expirationSeconds: 3600}}]}";
         assertMerge(defaulted, "{sources: [{serviceAccountToken: {path: a}}]}", defaulted);

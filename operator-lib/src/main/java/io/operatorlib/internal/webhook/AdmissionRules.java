@@ -32,6 +32,9 @@ public record AdmissionRules(
         List<String> excluded) {
     static final String SYSTEM_NAMESPACE = "kube-system";
 
+    /** Records {@link #excluded}, because the expression of an earlier run looks like one that a platform has added. */
+    private static final String EXCLUDED = "operatorlib.io/excluded-namespaces";
+
     /** For an operator without admission webhooks. */
     public static final AdmissionRules NONE = new AdmissionRules("", List.of(), List.of(), Map.of());
 
@@ -104,6 +107,11 @@ public record AdmissionRules(
                 .forEach(webhook -> entries.add(entryForDeletions(phase, webhook, clientConfig)));
         var metadata = new JsonObject();
         metadata.addProperty("name", name);
+        if (webhooks.stream().anyMatch(webhook -> !webhook.selector().isEmpty())) {
+            var annotations = new JsonObject();
+            annotations.addProperty(EXCLUDED, String.join(",", excluded));
+            metadata.add("annotations", annotations);
+        }
         var configuration = new JsonObject();
         configuration.add("metadata", metadata);
         configuration.add("webhooks", entries);
@@ -116,21 +124,28 @@ public record AdmissionRules(
      */
     static JsonObject withAdditions(JsonObject wanted, JsonObject live) {
         JsonObject merged = wanted.deepCopy();
+        List<JsonObject> former = Stream.of(
+                        Json.text(live, "metadata", "annotations", EXCLUDED).split(",", -1))
+                .map(namespace -> selectByName("NotIn", List.of(namespace)))
+                .toList();
         for (JsonObject ours : Json.objects(merged, "webhooks")) {
             Json.objects(live, "webhooks").stream()
                     .filter(present -> Json.text(present, "name").equals(Json.text(ours, "name")))
-                    .forEach(present -> keepAdditions(ours, present));
+                    .forEach(present -> keepAdditions(ours, present, former));
         }
         return merged;
     }
 
-    private static void keepAdditions(JsonObject ours, JsonObject present) {
+    private static void keepAdditions(JsonObject ours, JsonObject present, List<JsonObject> formerExclusions) {
+        JsonObject selector = ours.getAsJsonObject("objectSelector");
+        boolean builtIn = !selector.isEmpty();
         List<JsonObject> wanted = Json.objects(ours, "namespaceSelector", "matchExpressions");
         keepItems(
                 ours.getAsJsonObject("namespaceSelector"),
                 Json.object(present, "namespaceSelector"),
                 "matchExpressions",
                 expression -> wanted.contains(expression)
+                        || (builtIn && formerExclusions.contains(expression))
                         || (Json.text(expression, "key").equals(NAMESPACE_NAME)
                                 && Json.text(expression, "operator").equals("In")));
         keepItems(
@@ -138,8 +153,7 @@ public record AdmissionRules(
                 present,
                 "matchConditions",
                 condition -> Json.text(condition, "name").equals(CONDITION));
-        JsonObject selector = ours.getAsJsonObject("objectSelector");
-        if (selector.isEmpty()) {
+        if (!builtIn) {
             ours.add("objectSelector", Json.object(present, "objectSelector"));
         } else {
             keepItems(

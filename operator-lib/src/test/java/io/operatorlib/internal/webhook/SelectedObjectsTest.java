@@ -48,6 +48,14 @@ class SelectedObjectsTest {
         assertThat(configure(PODS.withLabel("new"), next)).isEqualTo(next);
     }
 
+    @Test
+    void aNamespaceIsCoveredAgainWhenTheOperatorRunsElsewhere() {
+        var labelled = PODS.withLabel("a");
+        JsonObject live = denying(labelled).runningIn("shop").configuration(AdmissionPhase.VALIDATE, new JsonObject());
+
+        assertThat(configure(labelled, live)).isEqualTo(configure(labelled, new JsonObject()));
+    }
+
     private static boolean allows(String changes) {
         JsonObject review = Json.parse("""
                 {apiVersion: 'admission.k8s.io/v1', kind: AdmissionReview, request: {uid: u, operation: UPDATE,

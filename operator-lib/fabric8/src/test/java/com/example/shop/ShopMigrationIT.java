@@ -155,6 +155,11 @@ class ShopMigrationIT {
         handBack("shop-operator shopreconciler statefulsets --selector app=other")
                 .expect(1);
         handBack("shop-operator statefulsets").expect(2);
+        String controller = "shop-operator/shops.example.com";
+        handBack("shop-operator " + controller + " statefulsets").successful();
+        assertThat(handBack("shop-operator shopreconciler shops,statefulsets").expect(1))
+                .contains("First hand back " + controller);
+        handBack(controller + " shop-operator statefulsets").successful();
         for (String line : Files.readAllLines(Checkout.file("docs/getting-started/migrate-from-josdk.md"))) {
             if (line.startsWith(HAND_BACK)) {
                 handBack(line.substring(HAND_BACK.length()).strip()).successful();

@@ -99,7 +99,7 @@ abstract class SettingContract {
 
     @Test
     void aContainerThatHasEndedGivesNoResult() {
-        expect("color", "setup", ".* has no known result: .*container not found.*");
+        expect("color", "setup", ".* has no known result: [^{]*container not found.*");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.api;
 
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.spi.ApiResponse;
 
 /** Error responses in the form of the Kubernetes API. */
@@ -10,7 +11,7 @@ public final class ErrorStatus {
     public static ApiResponse response(int code, String reason, String message) {
         return ApiResponse.of(
                 code,
-                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\",\"message\":\""
-                        + message + "\",\"reason\":\"" + reason + "\",\"code\":" + code + "}");
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metadata\":{},\"status\":\"Failure\",\"message\":"
+                        + new JsonPrimitive(message) + ",\"reason\":\"" + reason + "\",\"code\":" + code + "}");
     }
 }

@@ -1,5 +1,10 @@
 package io.operatorlib.internal.engine.fields;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -59,12 +64,23 @@ public final class NamedItems {
     private static JsonArray mergeItems(JsonArray live, JsonArray patch) {
         var result = new JsonArray();
         result.addAll(live);
+        ListMultimap<JsonElement, Integer> places = ArrayListMultimap.create();
+        for (int i = 0; i < live.size(); i++) {
+            places.put(live.get(i).getAsJsonObject().get(NAME), i);
+        }
+        Multiset<JsonElement> patched = HashMultiset.create();
+        patch.forEach(item -> patched.add(item.getAsJsonObject().get(NAME)));
         for (JsonElement item : patch) {
             JsonObject change = item.getAsJsonObject();
-            List<String> keys = repeatsName(live, change) || repeatsName(patch, change) ? FULL_KEY : List.of(NAME);
-            int index = findLast(result, change, keys);
-            if (index < 0) {
-                index = result.size();
+            List<Integer> named = places.get(change.get(NAME));
+            boolean repeated = named.size() > 1 || patched.count(change.get(NAME)) > 1;
+            // of two variables with one name, the last one counts
+            int index = Lists.reverse(named).stream()
+                    .filter(place -> !repeated || agrees(result.get(place), change))
+                    .findFirst()
+                    .orElse(result.size());
+            if (index == result.size()) {
+                named.add(index);
                 result.add(new JsonObject());
             }
             JsonObject there = result.get(index).getAsJsonObject();
@@ -73,24 +89,8 @@ public final class NamedItems {
         return result;
     }
 
-    private static boolean repeatsName(JsonArray list, JsonObject change) {
-        return list.asList().stream()
-                        .filter(item -> agrees(item, change, List.of(NAME)))
-                        .count()
-                > 1;
-    }
-
-    /** The index, or -1. Of two variables with one name, the last one counts. */
-    private static int findLast(JsonArray list, JsonObject change, List<String> keys) {
-        int index = list.size() - 1;
-        while (index >= 0 && !agrees(list.get(index), change, keys)) {
-            index--;
-        }
-        return index;
-    }
-
-    private static boolean agrees(JsonElement item, JsonObject change, List<String> keys) {
-        return keys.stream()
+    private static boolean agrees(JsonElement item, JsonObject change) {
+        return FULL_KEY.stream()
                 .allMatch(key -> Json.at(change, key) == null || Json.equal(Json.at(item, key), change.get(key)));
     }
 }

@@ -242,7 +242,7 @@ final class SourceEtcd {
     /** etcdctl logs each attempt as JSON before its error. A timeout has its cause only there, so the last cause is kept. */
     private static String dropLog(String errors) {
         String error = errors.lines()
-                .filter(line -> !line.startsWith("{") && !line.startsWith("command terminated"))
+                .filter(line -> !line.startsWith("{") && !Kubectl.isExitNotice(line))
                 .map(line -> line.replaceFirst("^Error: ", ""))
                 .collect(Collectors.joining(" "));
         String cause = errors.lines()

@@ -117,4 +117,9 @@ public record Kubectl(Host host, List<String> flags, String namespace) {
                 reason.find() ? Objects.requireNonNullElse(reason.group(1), "Invalid") : "",
                 error.isEmpty() ? "kubectl has ended with the exit code " + result.exitCode() : error);
     }
+
+    /** Tells whether this is the line that {@code kubectl exec} adds to the errors of a failed command. */
+    public static boolean isExitNotice(String line) {
+        return line.startsWith("command terminated");
+    }
 }

@@ -107,6 +107,7 @@ kind: EtcdCluster
 metadata: {name: from-volume}
 spec:
   paused: true
+  options: {signedTokens: true}
   size: 3
   version: ETCD_VERSION
   storage: {persistent: {size: 8Gi, storageClassName: fast, labels: {team: storage}, annotations: {note: kept}}}

@@ -1,4 +1,4 @@
-# Lets kubectl and Helm warn of an EtcdRestore that names no state. The manifests and the chart include this policy.
+# Lets kubectl and Helm warn of an EtcdRestore or a restoreFrom that names no state. The manifests and the chart include this policy.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -14,7 +14,7 @@ spec:
       - apiGroups: [etcd.database.coreos.com]
         apiVersions: [v1]
         operations: [CREATE, UPDATE]
-        resources: [etcdrestores]
+        resources: [etcdrestores, etcdclusters]
         scope: "*"
   matchConditions:
     - name: new-spec
@@ -22,14 +22,20 @@ spec:
     # the operator tests its conversion webhook with a dry run
     - name: no-probe
       expression: object.metadata.?generateName.orValue('') != 'conversion-probe-'
+  variables:
+    - name: source
+      expression: "request.resource.resource == 'etcdrestores' ? dyn(object.spec) : dyn(object.spec).?restoreFrom.orValue({})"
+    - name: readsBackup
+      expression: >-
+        variables.source.?backup.orValue('') != '' || variables.source.?store.?path.orValue('') != ''
+        || variables.source.?volume.?claimName.orValue('') != ''
   validations:
     - expression: >-
-        has(object.spec.to) || object.spec.?snapshot.orValue('') != '' || object.spec.?file.orValue('') != ''
-        || object.spec.?undo.orValue('') != '' || object.spec.?member.orValue('') != ''
-        || object.spec.?bestVolume.orValue(false) == true
+        !variables.readsBackup || has(variables.source.to) || variables.source.?optional.orValue(false) == true
+        || variables.source.?snapshot.orValue('') != '' || variables.source.?file.orValue('') != ''
       message: >-
         the restore names no state, so it takes a snapshot that may be older than other data in the store.
-        Set spec.to: {latest: true}, or spec.snapshot
+        Add to: {latest: true}, or snapshot
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

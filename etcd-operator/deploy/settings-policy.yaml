@@ -50,13 +50,6 @@ spec:
       message: >-
         a drain can evict all members at once, and those without volumes lose their data.
         Remove spec.disruptionBudget.enabled, unless you provide your own budget
-    - expression: >-
-        !has(object.spec.restoreFrom) || has(object.spec.restoreFrom.to) || object.spec.restoreFrom.?optional.orValue(false) == true
-        || object.spec.restoreFrom.?snapshot.orValue('') != '' || object.spec.restoreFrom.?file.orValue('') != ''
-        || (!has(object.spec.restoreFrom.store) && !has(object.spec.restoreFrom.volume))
-      message: >-
-        spec.restoreFrom names no state, so it takes a snapshot that may be older than other data in the store.
-        Add to: {latest: true}, or snapshot
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

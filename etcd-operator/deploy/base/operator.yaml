@@ -650,15 +650,21 @@ spec:
       - UPDATE
       resources:
       - etcdrestores
+      - etcdclusters
       scope: "*"
   matchConditions:
   - name: new-spec
     expression: "has(object.spec) && (oldObject == null || !has(oldObject.spec) || object.spec != oldObject.spec)"
   - name: no-probe
     expression: "object.metadata.?generateName.orValue('') != 'conversion-probe-'"
+  variables:
+  - name: source
+    expression: "request.resource.resource == 'etcdrestores' ? dyn(object.spec) : dyn(object.spec).?restoreFrom.orValue({})"
+  - name: readsBackup
+    expression: "variables.source.?backup.orValue('') != '' || variables.source.?store.?path.orValue('') != '' || variables.source.?volume.?claimName.orValue('') != ''"
   validations:
-  - expression: "has(object.spec.to) || object.spec.?snapshot.orValue('') != '' || object.spec.?file.orValue('') != '' || object.spec.?undo.orValue('') != '' || object.spec.?member.orValue('') != '' || object.spec.?bestVolume.orValue(false) == true"
-    message: "the restore names no state, so it takes a snapshot that may be older than other data in the store. Set spec.to: {latest: true}, or spec.snapshot"
+  - expression: "!variables.readsBackup || has(variables.source.to) || variables.source.?optional.orValue(false) == true || variables.source.?snapshot.orValue('') != '' || variables.source.?file.orValue('') != ''"
+    message: "the restore names no state, so it takes a snapshot that may be older than other data in the store. Add to: {latest: true}, or snapshot"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -713,8 +719,6 @@ spec:
     message: "any client can read and write all keys. Enable spec.authentication, or remove spec.tls.requireClientCertificate"
   - expression: "object.spec.?disruptionBudget.?enabled.orValue(true) == true"
     message: "a drain can evict all members at once, and those without volumes lose their data. Remove spec.disruptionBudget.enabled, unless you provide your own budget"
-  - expression: "!has(object.spec.restoreFrom) || has(object.spec.restoreFrom.to) || object.spec.restoreFrom.?optional.orValue(false) == true || object.spec.restoreFrom.?snapshot.orValue('') != '' || object.spec.restoreFrom.?file.orValue('') != '' || (!has(object.spec.restoreFrom.store) && !has(object.spec.restoreFrom.volume))"
-    message: "spec.restoreFrom names no state, so it takes a snapshot that may be older than other data in the store. Add to: {latest: true}, or snapshot"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

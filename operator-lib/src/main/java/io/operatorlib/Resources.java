@@ -193,7 +193,7 @@ public final class Resources {
     }
 
     private static V1PodTemplateSpec selected(V1PodTemplateSpec template, Map<String, String> selector) {
-        var copy = Codec.SHARED.decode(V1PodTemplateSpec.class, Codec.SHARED.encodeObject(template));
+        var copy = Codec.SHARED.copyModel(V1PodTemplateSpec.class, template);
         var meta = Objects.requireNonNullElseGet(copy.getMetadata(), V1ObjectMeta::new);
         var labels = new TreeMap<String, String>(Objects.requireNonNullElse(meta.getLabels(), Map.of()));
         labels.putAll(selector);

@@ -211,7 +211,7 @@ public final class Rollout {
 
     /** The workload as {@link Plan#apply(Rollout)} writes it. A unit test can give it a status, and observe it. */
     public KubernetesObject desired() {
-        var meta = Codec.SHARED.decode(V1ObjectMeta.class, Codec.SHARED.encode(desired.getMetadata()));
+        var meta = Codec.SHARED.copyModel(V1ObjectMeta.class, desired.getMetadata());
         var annotations = new TreeMap<>(annotations(desired));
         annotations.put(Revision.ANNOTATION, revision.written());
         if (hasBeenComplete()) {

@@ -325,6 +325,11 @@ public final class Codec {
         return encode(value).getAsJsonObject();
     }
 
+    /** A deep copy of one of client-java's models. It equals the result of writing the model and reading it again. */
+    public <T> T copyModel(Class<T> type, T model) {
+        return readRequired(() -> type.cast(ModelFields.copy(gson, type, model)), "");
+    }
+
     /** Writes a merge patch. It keeps nulls, which remove a member, and empty collections, which clear one. */
     public JsonObject encodePatch(Map<String, ?> patch) {
         return encodeVerbatim(patch, others.apply(Purpose.PATCH)).getAsJsonObject();

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -64,6 +65,9 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
         Object blank = blank(raw);
         return new ModelAdapter<>(
+                gson,
+                // a patch has to look at each empty list, in order to warn of it
+                forPatches ? Optional.empty() : ModelFields.of(raw),
                 delegate,
                 all,
                 fields.stream().map(field -> member(field, blank)).toList());
@@ -121,13 +125,25 @@ final class ModelAdapters implements TypeAdapterFactory {
         }
     }
 
-    /** Writes a shallow copy without the unset members. Removing them from a tree would copy each level once for each above it. */
+    /**
+     * Writes a model by its table. For a class without one, Gson writes a shallow copy without the unset members: removing them from a
+     * tree would copy each level once for each above it.
+     */
     private static final class ModelAdapter<T> extends TypeAdapter<T> {
+        private final Gson gson;
+        private final Optional<ModelFields> table;
         private final TypeAdapter<T> delegate;
         private final List<Field> fields;
         private final List<Member> collections;
 
-        ModelAdapter(TypeAdapter<T> delegate, List<Field> fields, List<Member> collections) {
+        ModelAdapter(
+                Gson gson,
+                Optional<ModelFields> table,
+                TypeAdapter<T> delegate,
+                List<Field> fields,
+                List<Member> collections) {
+            this.gson = gson;
+            this.table = table;
             this.delegate = delegate;
             this.fields = fields;
             this.collections = collections;
@@ -143,7 +159,11 @@ final class ModelAdapters implements TypeAdapterFactory {
             boolean nulls = out.getSerializeNulls();
             out.setSerializeNulls(false);
             try {
-                delegate.write(out, model == null ? null : withoutUnset(model));
+                if (model != null && table.isPresent()) {
+                    table.get().write(gson, out, model);
+                } else {
+                    delegate.write(out, model == null ? null : withoutUnset(model));
+                }
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(e);
             } finally {

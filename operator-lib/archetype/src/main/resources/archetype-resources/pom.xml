@@ -180,8 +180,8 @@
               <jvmFlag>-XX:+UseSerialGC</jvmFlag>
               <jvmFlag>-XX:TieredStopAtLevel=1</jvmFlag>
               <jvmFlag>-XX:CICompilerCount=1</jvmFlag>
-              <jvmFlag>-Xms12m</jvmFlag>
-              <jvmFlag>-XX:NewSize=4m</jvmFlag>
+              <jvmFlag>-Xms32m</jvmFlag>
+              <jvmFlag>-XX:NewSize=16m</jvmFlag>
               <jvmFlag>-XX:NewRatio=3</jvmFlag>
               <jvmFlag>-XX:SurvivorRatio=3</jvmFlag>
               <jvmFlag>-XX:MinHeapFreeRatio=20</jvmFlag>
@@ -279,6 +279,7 @@
                     <argument>${project.build.directory}/app</argument>
                     <argument>${package}.${kind}Operator</argument>
                     <argument>example.yaml</argument>
+                    <argument>--young-generation=16</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -38,8 +38,6 @@ public final class ClassArchive {
     private static final List<String> SMALL_PROCESS = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:CICompilerCount=1",
-            "-Xms12m",
-            "-XX:NewSize=4m",
             "-XX:NewRatio=3",
             "-XX:SurvivorRatio=3",
             "-XX:MinHeapFreeRatio=20",
@@ -47,6 +45,15 @@ public final class ClassArchive {
             "-XX:MaxRAMPercentage=50",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:-UsePerfData");
+
+    /** In MiB. The least is the default, because the container's memory limit may have no room for more. */
+    private static final int LEAST_YOUNG = 4;
+
+    /** In MiB. The whole heap of an operator is rarely larger, so a higher number is probably in another unit. */
+    private static final int MOST_YOUNG = 1024;
+
+    /** In MiB: the old generation at the start, unless the young one is larger. */
+    private static final int LEAST_OLD = 8;
 
     private static final String CLASS_PATH_JAR = "operator-class-path.jar";
 
@@ -74,6 +81,12 @@ public final class ClassArchive {
 
         @Option(names = "--perform-actions", description = "calls the handlers of external actions")
         boolean performsActions;
+
+        @Option(
+                names = "--young-generation",
+                paramLabel = "MIB",
+                description = "its least size: 4 by default, and 16 saves CPU time")
+        int young = LEAST_YOUNG;
     }
 
     private ClassArchive() {}
@@ -92,6 +105,10 @@ public final class ClassArchive {
         if (given.webhookPort < 0 || given.webhookPort > 65_535) {
             throw new IllegalArgumentException("--webhook-port needs a number up to 65535");
         }
+        if (given.young < LEAST_YOUNG || given.young > MOST_YOUNG) {
+            throw new IllegalArgumentException("--young-generation needs a number of MiB from " + LEAST_YOUNG + " to "
+                    + MOST_YOUNG + ", such as 16");
+        }
         Path folder = given.folder;
         List<String> classPath = List.of("-cp", classPath(folder, File.pathSeparator));
         List<String> program = concat(classPath, List.of(given.mainClass));
@@ -108,8 +125,12 @@ public final class ClassArchive {
         write(
                 folder.resolve("archive.args"),
                 concat(List.of("-Xshare:dump", "-XX:SharedClassListFile=classes.lst"), classPath));
-        write(folder.resolve("operator.args"), concat(SMALL_PROCESS, program));
+        write(folder.resolve("operator.args"), concat(concat(SMALL_PROCESS, sizeHeap(given.young)), program));
         dump(folder);
+    }
+
+    private static List<String> sizeHeap(int young) {
+        return List.of("-Xms" + (young + Math.max(young, LEAST_OLD)) + "m", "-XX:NewSize=" + young + "m");
     }
 
     private static void dump(Path folder) throws IOException {

@@ -105,10 +105,12 @@ class ClassArchiveIT {
 
     @Test
     @Slow
-    void actionsArePerformedOnRequest() throws Exception {
+    void actionsArePerformedAndTheYoungGenerationIsLargerOnRequest() throws Exception {
         copyJars();
-        ClassArchive.main(
-                new String[] {app.toString(), Notes.class.getName(), manifest.toString(), "--perform-actions"});
+        ClassArchive.main(new String[] {
+            app.toString(), Notes.class.getName(), manifest.toString(), "--perform-actions", "--young-generation=16"
+        });
+        assertThat(app.resolve("operator.args")).content().contains("-Xms32m", "-XX:NewSize=16m");
         assertThat(app.resolve("published")).exists();
     }
 
@@ -119,7 +121,10 @@ class ClassArchiveIT {
         assertThat(app.resolve("published"))
                 .as("the effect of an external action")
                 .doesNotExist();
-        assertThat(app.resolve("operator.args")).content().doesNotContain(Training.PROPERTY);
+        assertThat(app.resolve("operator.args"))
+                .content()
+                .contains("-Xms12m", "-XX:NewSize=4m")
+                .doesNotContain(Training.PROPERTY);
 
         assertThat(app.resolve("classes.lst")).content().contains("$LoadedByReconcile");
         var operator = Command.of(Command.JAVA, "-Xshare:on", "-verbose:class", "-javaagent:" + agent())
@@ -196,6 +201,13 @@ class ClassArchiveIT {
         assertThatThrownBy(() -> archive("Main")).hasMessageContaining("apiVersion, kind and metadata.name");
         Files.delete(manifest);
         assertThatThrownBy(() -> archive("Main")).hasMessageContaining("there is no file " + manifest);
+    }
+
+    @Test
+    void aYoungGenerationInAnotherUnitIsRefused() {
+        String[] arguments = {app.toString(), "Main", manifest.toString(), "--young-generation=16384"};
+        assertThatThrownBy(() -> ClassArchive.main(arguments))
+                .hasMessageContaining("needs a number of MiB from 4 to 1024");
     }
 
     private void archive(String mainClass) throws IOException, InterruptedException {

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 /** The scheduler for production: the machine's clock, threads and randomness. */
 public final class RealScheduler implements Scheduler {
     private static final Logger LOG = Loggers.get(RealScheduler.class);
+    private static final ThreadFactory DAEMONS = RealScheduler::daemon;
 
     // secure, because passwords are generated from it, too
     private final SecureRandom random = new SecureRandom();
@@ -22,7 +23,7 @@ public final class RealScheduler implements Scheduler {
 
     /** A scheduler with daemon threads and the clock of the machine. */
     public RealScheduler() {
-        this(RealScheduler::daemon, InstantSource.system());
+        this(DAEMONS, InstantSource.system());
     }
 
     /** A scheduler with these threads and this wall clock. */
@@ -64,14 +65,24 @@ public final class RealScheduler implements Scheduler {
 
     @Override
     public Task fork(String name, Runnable body) {
+        Thread thread = createThread(name, body);
+        thread.start();
+        return new Forked(thread);
+    }
+
+    /** Tells whether the threads are the library's own, and not those of a program's factory. */
+    boolean hasOwnThreads() {
+        return threads.equals(DAEMONS);
+    }
+
+    Thread createThread(String name, Runnable body) {
         Thread thread = threads.newThread(body);
         if (thread == null) {
             throw new IllegalStateException("the thread factory of the program made no thread for " + name);
         }
         thread.setName(name);
         thread.setUncaughtExceptionHandler((which, error) -> LOG.error("a thread died name={}", name, error));
-        thread.start();
-        return new Forked(thread);
+        return thread;
     }
 
     @Override

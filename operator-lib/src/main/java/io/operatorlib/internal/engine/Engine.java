@@ -319,6 +319,7 @@ public final class Engine implements RunningOperator {
                     tasks.add(task);
                 });
         context.foreignClaims.flatMap(ForeignClaims::stop).ifPresent(tasks::add);
+        context.applyThreads.close();
         boolean ended = join(tasks, atMost);
         context.precedence.ifPresent(Precedence::stop);
         Optional.ofNullable(follower).ifPresent(Scheduler.Task::interrupt);

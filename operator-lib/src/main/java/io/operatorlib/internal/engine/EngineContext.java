@@ -5,6 +5,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.engine.caches.CacheReadiness;
 import io.operatorlib.internal.engine.caches.Caches;
@@ -50,6 +51,9 @@ final class EngineContext {
     /** For the threads without which the operator cannot work. */
     final ThreadDeaths threads;
 
+    /** For the applies that a plan sends together. */
+    final ReusedThreads applyThreads;
+
     final MeterRegistry meters;
     final Tracing tracing;
 
@@ -88,6 +92,7 @@ final class EngineContext {
             OperatorEnvironment environment) {
         this.scheduler = environment.scheduler();
         this.threads = new ThreadDeaths(scheduler);
+        this.applyThreads = new ReusedThreads(scheduler, "apply");
         this.meters = environment.meterRegistry();
         this.tracing = environment.tracing();
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);

@@ -151,6 +151,7 @@ final class KeyReconciler<S, T> {
                 new StepRunner<>(controller, context.codec, objects, verified, context.scheduler),
                 listener,
                 context.scheduler,
+                context.applyThreads,
                 infers
                         ? Optional.of(new Inference<>(controller, explicit, context.settings.beforeDeletion()::of))
                         : Optional.empty(),

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.plan;
 
 import io.operatorlib.Step;
+import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.markers.ApplyGroup;
 import io.operatorlib.internal.engine.objects.StepTargets;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> When the executor reaches the first apply of a group, all are prepared in turn, and those with work left get a thread
  * each. The executor then takes their results in the order of the plan, as if it had sent them one by one.
  *
- * <p><b>Guarantees.</b> Each request passes the attempt's own checks and the fence. No thread outlives the step, even after an interrupt,
+ * <p><b>Guarantees.</b> Each request passes the attempt's own checks and the fence. No request outlives the step, even after an interrupt,
  * so a worker that has ended writes nothing.
  */
 final class ConcurrentApplies {
@@ -32,13 +33,13 @@ final class ConcurrentApplies {
 
     private final ReconcileAttempt attempt;
     private final StepTargets targets;
-    private final Scheduler scheduler;
+    private final ReusedThreads threads;
     private final Queue<Apply> sent = new ArrayDeque<>();
 
-    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, Scheduler scheduler) {
+    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, ReusedThreads threads) {
         this.attempt = attempt;
         this.targets = targets;
-        this.scheduler = scheduler;
+        this.threads = threads;
     }
 
     /**
@@ -88,7 +89,7 @@ final class ConcurrentApplies {
         }
         var tasks = new ArrayList<Scheduler.Task>();
         try {
-            work.forEach(each -> tasks.add(scheduler.fork("apply", each)));
+            work.forEach(each -> tasks.add(threads.fork(each)));
         } finally {
             joinAll(tasks);
         }
@@ -109,7 +110,7 @@ final class ConcurrentApplies {
         }
     }
 
-    /** The result of one step. It is read after its thread has ended. */
+    /** The result of one step. It is read after its task has ended. */
     private final class Apply {
         private final String name;
         private boolean changed;

@@ -7,6 +7,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Step;
+import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
@@ -75,6 +76,7 @@ public final class PlanExecutor<S, T> {
             StepRunner<S, T> runner,
             ActionListener listener,
             Scheduler scheduler,
+            ReusedThreads applyThreads,
             Optional<Function<PlanRun<S, T>, PlanRules>> inference,
             boolean sparesCustomKinds) {
         ObjectWriter objects = runner.objects();
@@ -87,7 +89,8 @@ public final class PlanExecutor<S, T> {
                 new ChildRecords(KindRef.of(controller.kind()), objects),
                 new Finalizers<>(controller, cleanups, objects.writer()),
                 listener,
-                scheduler);
+                scheduler,
+                applyThreads);
     }
 
     /** Tells whether the plan for a resource runs as it is stated. A declared cleanup always does. */

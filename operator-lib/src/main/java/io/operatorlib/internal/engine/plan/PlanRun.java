@@ -4,6 +4,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
+import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.Failure;
@@ -53,7 +54,8 @@ public final class PlanRun<S, T> {
             ChildRecords records,
             Finalizers<S, T> finalizers,
             ActionListener listener,
-            Scheduler scheduler) {}
+            Scheduler scheduler,
+            ReusedThreads applyThreads) {}
 
     /** @param unrecorded see {@link #findUnrecordedActions} */
     PlanRun(
@@ -67,7 +69,7 @@ public final class PlanRun<S, T> {
         this.from = from;
         this.plan = plan;
         this.tree = PlanTree.of(plan);
-        this.group = new ConcurrentApplies(attempt, services.runner().objects().targets(), services.scheduler());
+        this.group = new ConcurrentApplies(attempt, services.runner().objects().targets(), services.applyThreads());
         this.actions = PlannedAction.in(tree, from.meta().deleting());
         this.pruned = services.pruner().prunedBy(tree.findAll(Node.Prune.class));
         this.succeeded = new HashMap<>(unrecorded);

@@ -65,7 +65,9 @@ public final class PollMonitor {
     }
 
     private Counter counter(Class<?> type, String result) {
-        return meters.counter("operatorlib.polls", controller.and("state", type.getSimpleName(), "result", result));
+        return Counter.builder("operatorlib.polls")
+                .tags(controller.and("state", type.getSimpleName(), "result", result))
+                .register(meters);
     }
 
     void forget(ResourceKey resource) {

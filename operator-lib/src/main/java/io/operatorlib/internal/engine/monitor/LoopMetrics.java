@@ -76,20 +76,20 @@ public final class LoopMetrics implements QueueMetrics {
         this.queue = Tags.of("name", name, "controller", name);
         for (Result result : Result.values()) {
             var tags = controller.and("result", result.name().toLowerCase(Locale.ROOT));
-            results.put(result, meters.counter("controller.runtime.reconcile", tags));
+            results.put(result, counter("controller.runtime.reconcile", tags));
         }
-        this.errors = meters.counter("controller.runtime.reconcile.errors", controller);
-        this.terminal = meters.counter("controller.runtime.terminal.reconcile.errors", controller);
-        this.panics = meters.counter("controller.runtime.reconcile.panics", controller);
-        this.timeouts = meters.counter("controller.runtime.reconcile.timeouts", controller);
+        this.errors = counter("controller.runtime.reconcile.errors", controller);
+        this.terminal = counter("controller.runtime.terminal.reconcile.errors", controller);
+        this.panics = counter("controller.runtime.reconcile.panics", controller);
+        this.timeouts = counter("controller.runtime.reconcile.timeouts", controller);
         this.reconciled = timer("controller.runtime.reconcile.time", controller);
         gauge("controller.runtime.max.concurrent.reconciles", controller, () -> workers);
-        this.adds = meters.counter("workqueue.adds", queue);
-        this.retries = meters.counter("workqueue.retries", queue);
+        this.adds = counter("workqueue.adds", queue);
+        this.retries = counter("workqueue.retries", queue);
         this.waited = timer("workqueue.queue.duration", queue);
         this.worked = timer("workqueue.work.duration", queue);
-        this.forgotten = meters.counter("operatorlib.objects.forgotten", controller);
-        meters.counter("operatorlib.reconciles.skipped", controller); // deprecated: dashboards may name it
+        this.forgotten = counter("operatorlib.objects.forgotten", controller);
+        counter("operatorlib.reconciles.skipped", controller); // deprecated: dashboards may name it
     }
 
     /** Registers gauges of the current state of the queue and of the running reconciles. */
@@ -190,6 +190,10 @@ public final class LoopMetrics implements QueueMetrics {
         if (reasons.size() < MOST_REASONS && reasons.add(reason)) {
             gauge("operatorlib.resources.failing", controller.and("reason", reason), () -> outcomes.failing(reason));
         }
+    }
+
+    private Counter counter(String name, Tags tags) {
+        return Counter.builder(name).tags(tags).register(meters);
     }
 
     private Timer timer(String name, Tags tags) {

@@ -12,12 +12,12 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java</artifactId>
-      <version>25.0.0</version>
+      <version>27.0.1</version>
     </dependency>
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-extended</artifactId>
-      <version>25.0.0</version>
+      <version>27.0.1</version>
     </dependency>
     <!-- optional in client-java-extended, but DefaultController does not load without it -->
     <dependency>

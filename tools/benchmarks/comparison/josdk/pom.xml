@@ -11,15 +11,20 @@
   <dependencies>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
-      <artifactId>operator-framework</artifactId>
-      <version>5.2.3</version>
+      <artifactId>operator-framework-core</artifactId>
+      <version>5.5.0</version>
       <exclusions>
-        <!-- The SDK brings the JDK's HTTP client. With both, fabric8 takes either. -->
+        <!-- The JDK's HTTP client below takes its place. With both, fabric8 takes either. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+      <version>7.8.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -49,7 +49,7 @@ public class GadgetOperator {
 
     static void run(Controller<GadgetSpec, GadgetStatus> controller) {
         Operator.named("gadget")
-                .defaults(Defaults.V0_3)
+                .defaults(Defaults.V0_4)
                 .namespaces(List.of(System.getenv("POD_NAMESPACE")))
                 .controller(controller)
                 .httpPort(0)

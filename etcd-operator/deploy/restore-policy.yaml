@@ -1,4 +1,5 @@
-# Lets kubectl and Helm warn of an EtcdRestore or a restoreFrom that names no state. The manifests and the chart include this policy.
+# Lets kubectl and Helm warn of an EtcdRestore or a restoreFrom that names no state.
+# Apply this file yourself. The manifests and the chart leave it out, because it would fail scripts that use kubectl --warnings-as-errors.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

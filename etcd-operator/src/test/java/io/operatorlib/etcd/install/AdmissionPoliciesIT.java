@@ -18,7 +18,7 @@ import testsupport.ChildProcess;
 import testsupport.Programs;
 import testsupport.Servers;
 
-/** The policies of the install manifest for settings, volumes and the CA, on a real kube-apiserver without an operator. */
+/** The policies of the install manifest for settings, volumes and the CA, and the restore policy, on a real kube-apiserver without an operator. */
 final class AdmissionPoliciesIT {
     private static final String VOLUMES = "storage: {persistent: {size: 1Gi}}";
     private static final String DURABLE =
@@ -37,7 +37,8 @@ final class AdmissionPoliciesIT {
     static void install() throws Exception {
         server = new KubeApiServerProcess(Programs.kubernetes());
         at = "--kubeconfig=" + Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
-        kubectl("apply --server-side -f deploy/install.yaml").successful();
+        kubectl("apply --server-side -f deploy/restore-policy.yaml -f deploy/install.yaml")
+                .successful();
         // the API server loads policies with a delay, and this one was created last
         while (!kubectl("create --dry-run=server -f", cluster("any", ""))
                 .output()

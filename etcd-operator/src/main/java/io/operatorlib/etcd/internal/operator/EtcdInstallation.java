@@ -67,8 +67,8 @@ public final class EtcdInstallation {
                 .addOptional("deletionPolicy", files.apply("deploy/deletion-policy.yaml"))
                 .addOptional(
                         "settingsPolicy",
-                        files.apply("deploy/restore-policy.yaml") + "---\n" + files.apply("deploy/settings-policy.yaml")
-                                + "---\n" + files.apply("deploy/template-policy.yaml"))
+                        files.apply("deploy/settings-policy.yaml") + "---\n"
+                                + files.apply("deploy/template-policy.yaml"))
                 .chartFile("Chart.yaml", CHART)
                 .chartFile("values.yaml", files.apply("values.yaml"))
                 .chartFile("values.schema.json", files.apply("values.schema.json"));

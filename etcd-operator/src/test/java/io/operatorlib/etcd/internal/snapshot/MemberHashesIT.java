@@ -58,6 +58,28 @@ final class MemberHashesIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6, 7})
+    void aClusterWithoutKeysThatCompactsBeforeItHashesDoesNotContradictItsSnapshot(int minor) throws IOException {
+        progress.limit(Duration.ofMinutes(5));
+        try (var server = EtcdServer.start(Programs.etcd(minor), folder);
+                var etcd = EtcdSource.open(List.of(URI.create(server.url())), new EtcdAccess(Map.of()))) {
+            long compacted = server.put("first", "the last value");
+            server.delete("first");
+            var hashes = new MemberHashes(etcd, etcd.member(), progress, Runnable::run);
+            var file = new ByteArrayOutputStream();
+            etcd.member().snapshot(progress, file::writeBytes);
+            server.compact(compacted, /* physical= */ true);
+            hashes.snapshotHasBegun();
+
+            var result = verify(file.toByteArray(), etcd, hashes);
+
+            assertThat(result.verified()).as(result.explanation()).isTrue();
+            assertThat(verify(falsifyLastValue(file), etcd, hashes).explanation())
+                    .contains(Manifest.DIFFERS);
+        }
+    }
+
     private long write(EtcdServer server) {
         for (int i = 0; i < 30; i++) {
             server.change(random, KEYS);

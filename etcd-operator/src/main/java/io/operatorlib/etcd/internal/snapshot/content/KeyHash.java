@@ -221,25 +221,37 @@ public final class KeyHash {
         if (next < inFile.length) {
             throw new ContentException("ends before its last key");
         }
-        boolean any = markCurrent();
-        // a cluster without any key hashes all that is left to delete
-        return join(CURRENT | AFTER_COMPACTION, false) == clusterHash || (!any && join(0, true) == clusterHash);
+        boolean any = markCurrent(/* atCompaction= */ false);
+        if (join(CURRENT | AFTER_COMPACTION, false) == clusterHash) {
+            return true;
+        }
+        if (any) {
+            return false;
+        }
+        // A cluster without any key hashes all that its database still has. It may have completed the compaction since
+        // the snapshot.
+        markCurrent(/* atCompaction= */ true);
+        return join(0, true) == clusterHash || join(CURRENT | AFTER_COMPACTION, false) == clusterHash;
     }
 
-    /** Marks the kept revisions that are the last of their keys, and tells whether there are any. */
-    private boolean markCurrent() {
+    /**
+     * Marks the kept revisions that are the last of their keys, and tells whether there are any.
+     *
+     * @param atCompaction whether to disregard the revisions after the compaction
+     */
+    private boolean markCurrent(boolean atCompaction) {
         int passes = kept.size() == 0 ? 0 : 1 + (kept.size() / 2 + later.size()) / REVISIONS_PER_PASS;
         boolean any = false;
         for (int pass = 0; pass < passes; pass++) {
-            any |= markCurrent(pass, passes);
+            any |= markCurrent(pass, passes, atCompaction);
         }
         return any;
     }
 
     /** Looks at a share of the keys, from the last revision to the first. */
-    private boolean markCurrent(int pass, int passes) {
+    private boolean markCurrent(int pass, int passes, boolean atCompaction) {
         var seen = new HashSet64();
-        for (int i = 0; i < later.size(); i++) {
+        for (int i = 0; !atCompaction && i < later.size(); i++) {
             if (pass(later.get(i), passes) == pass) {
                 seen.add(later.get(i));
             }
@@ -248,7 +260,8 @@ public final class KeyHash {
         for (int place = first.length - 1; place >= 0; place--) {
             for (int i = second[place] - 2; isKept[place] && i >= first[place]; i -= 2) {
                 long key = kept.get(i);
-                if (pass(key, passes) == pass && seen.add(key) && (kept.get(i + 1) & DELETION) == 0) {
+                boolean counts = !atCompaction || (kept.get(i + 1) & AFTER_COMPACTION) == 0;
+                if (counts && pass(key, passes) == pass && seen.add(key) && (kept.get(i + 1) & DELETION) == 0) {
                     kept.set(i + 1, kept.get(i + 1) | CURRENT);
                     any = true;
                 }

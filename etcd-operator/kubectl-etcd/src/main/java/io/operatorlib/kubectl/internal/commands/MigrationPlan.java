@@ -254,7 +254,14 @@ final class MigrationPlan {
                     : SourceSettings.readKey(source.kubectl(), "secrets", password.at("valueFrom.secretKeyRef"))
                             .text();
             secrets.put(
-                    name + "-root", Doc.NONE.with("username", encode("root")).with("password", encoded));
+                    name + "-root",
+                    Doc.NONE
+                            .with("username", encode("root"))
+                            .with(
+                                    "password",
+                                    source.findTrimmedPassword()
+                                            .map(MigrationPlan::encode)
+                                            .orElse(encoded)));
             spec = spec.with("userSecret", name + "-root");
         }
     }

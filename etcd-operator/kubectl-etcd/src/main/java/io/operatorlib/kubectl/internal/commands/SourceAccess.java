@@ -63,6 +63,17 @@ final class SourceAccess {
                 + ". If etcd refuses the login, use --user-secret with a Secret that has the keys username and password.";
     }
 
+    /** The command that starts etcdctl. Kubernetes cannot trim a variable, but an image that reads a password file has a shell. */
+    List<String> buildCommand(SourceStatefulSet source) {
+        return userSecret.isEmpty() && source.findTrimmedPassword().isPresent()
+                ? List.of(
+                        "sh",
+                        "-c",
+                        "export ETCDCTL_PASSWORD=\"$(printf %s \"$ETCDCTL_PASSWORD\")\"; exec \"$0\" \"$@\"",
+                        "etcdctl")
+                : List.of("etcdctl");
+    }
+
     /** The template of a pod whose etcdctl can log in to the old etcd. */
     Doc buildPod(SourceStatefulSet source) {
         var variables = new ArrayList<Doc>();

@@ -36,6 +36,7 @@ final class SourceEtcd {
     private final SourceAccess access;
     private final Kubectl kubectl;
     private final String pod;
+    private final List<String> program;
     private final String version;
 
     SourceEtcd(SourceStatefulSet source, Doc pod, SourceAccess access) {
@@ -43,6 +44,7 @@ final class SourceEtcd {
         this.source = source;
         this.kubectl = source.kubectl();
         this.pod = pod.name();
+        this.program = access.buildCommand(source);
         try {
             ask("user", "list"); // like a snapshot, this needs the root role
         } catch (Failure e) {
@@ -252,18 +254,15 @@ final class SourceEtcd {
     }
 
     private List<String> etcdctl(Doc member, String... arguments) {
-        return Stream.concat(
-                        Stream.of(
-                                "exec",
-                                pod,
-                                "--container=" + source.container().text("name"),
-                                "--",
-                                "etcdctl",
-                                "--endpoints=" + access.findEndpoint(source, member),
-                                "--write-out=json",
-                                "--dial-timeout=10s",
-                                "--command-timeout=20s"),
-                        Stream.of(arguments))
-                .toList();
+        var command = new ArrayList<>(
+                List.of("exec", pod, "--container=" + source.container().text("name"), "--"));
+        command.addAll(program);
+        command.addAll(List.of(
+                "--endpoints=" + access.findEndpoint(source, member),
+                "--write-out=json",
+                "--dial-timeout=10s",
+                "--command-timeout=20s"));
+        command.addAll(List.of(arguments));
+        return command;
     }
 }

@@ -7,6 +7,7 @@ import io.operatorlib.kubectl.internal.io.Text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -91,6 +92,17 @@ record SourceStatefulSet(
         }
         String literal = settings.get("root-password");
         return literal.isEmpty() ? Doc.NONE : Doc.NONE.with("value", literal.replace("$", "$$"));
+    }
+
+    /** Root's password, if its file ends with newlines. Bitnami's image reads that file with a shell, which drops them. */
+    Optional<String> findTrimmedPassword() {
+        var secret = findPassword().at("valueFrom.secretKeyRef");
+        if (settings.get("root-password-file").isEmpty() || !secret.exists()) {
+            return Optional.empty();
+        }
+        return Optional.of(SourceSettings.readKey(kubectl, "secrets", secret).decode())
+                .filter(text -> text.endsWith("\n"))
+                .map(text -> text.replaceFirst("\n+\\z", ""));
     }
 
     /** The name and the key of the Secret that is mounted as a file; {@link Doc#NONE} if the file comes from elsewhere. */

@@ -40,6 +40,26 @@ class MigrationPlanTest {
                    flags: {log-level: warn}}}"""));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void newlinesAtTheEndOfAPasswordAreDroppedOnlyIfItIsReadFromAFile(boolean file) {
+        host.set("secrets/old", "data.root", FakeSource.encode("hunter2 \n\n"));
+        if (!file) {
+            old.configure("{env: [{name: ETCD_ROOT_PASSWORD, valueFrom: {secretKeyRef: {name: old, key: root}}}]}");
+        }
+        var etcdctl = host.onExec;
+        host.onExec = command -> {
+            assertThat(command.contains("sh")).isEqualTo(file);
+            assertThat(command.toString()).doesNotContain("hunter2");
+            return etcdctl.apply(command);
+        };
+
+        host.expect(0, MIGRATE);
+
+        assertThat(host.get("secrets/fresh-root").at("data.password").decode())
+                .isEqualTo(file ? "hunter2 " : "hunter2 \n\n");
+    }
+
     @Test
     void aCompactionThatWasOffStaysOff() {
         old.configure("{args: ['--auto-compaction-mode=revision', '--auto-compaction-retention=0']}");

@@ -91,6 +91,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
                             "--snapshot",
                             "--owner",
                             "--own",
+                            "--created",
                             "--max-version",
                             "--no-fallback"));
 

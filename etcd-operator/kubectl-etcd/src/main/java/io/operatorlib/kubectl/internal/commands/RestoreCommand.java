@@ -142,7 +142,9 @@ final class RestoreCommand extends ReplaceDataCommand {
     }
 
     private static List<String> identify(Doc cluster) {
-        return List.of("--own=" + cluster.text("metadata.uid") + "," + cluster.text("status.clusterId"));
+        return List.of(
+                "--own=" + cluster.text("metadata.uid") + "," + cluster.text("status.clusterId"),
+                "--created=" + cluster.time("metadata.creationTimestamp"));
     }
 
     /** The options that the operator gives the pod of this restore. */

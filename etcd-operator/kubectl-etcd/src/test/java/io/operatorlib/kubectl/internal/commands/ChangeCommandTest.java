@@ -446,4 +446,16 @@ class ChangeCommandTest {
         assertThat(host.expect(2, "restore db -y --snapshot ")).contains("not the name of a snapshot");
         assertThat(host.created).isEmpty();
     }
+
+    @Test
+    void theListingForAPlainRestoreIsToldWhichClusterGetsTheDataAndSinceWhenItExists() {
+        host.expect(0, "restore db --dry-run");
+
+        assertThat(host.created
+                        .get(0)
+                        .list("spec.template.spec.containers")
+                        .get(0)
+                        .texts("args"))
+                .contains("--own=db,12e4", "--created=2030-01-01T00:00:00Z");
+    }
 }

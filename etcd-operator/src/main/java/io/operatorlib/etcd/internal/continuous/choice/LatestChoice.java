@@ -1,11 +1,14 @@
 package io.operatorlib.etcd.internal.continuous.choice;
 
 import com.google.common.base.Ascii;
+import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,8 +49,9 @@ public final class LatestChoice {
                         any -> SnapshotChoice.isOf(any.listing().snapshots().get(0), request.own()))
                 .isPresent();
         this.ofOwner = owned.flatMap(any -> tryToFindLast(any, request));
-        this.stored =
-                ownerHasThisCluster && ofOwner.isPresent() ? all.withoutClusters(findNeighbours(all, request)) : all;
+        this.stored = omitOrphansOfNeighbours(
+                ownerHasThisCluster && ofOwner.isPresent() ? all.withoutClusters(findNeighbours(all, request)) : all,
+                request);
     }
 
     /** Another installation may use the same path. Its data is no later state of this cluster. One that ended earlier may be a predecessor. */
@@ -64,6 +68,23 @@ public final class LatestChoice {
                 .map(End::clusterId)
                 .filter(others::contains)
                 .collect(Collectors.toSet());
+    }
+
+    /**
+     * Leaves out the etcd clusters that appear only in backups without snapshots, unless they may be successors of the others. A successor
+     * begins after its predecessor has ended, and the present etcd cluster has none.
+     */
+    static StoredChanges omitOrphansOfNeighbours(StoredChanges all, StateRequest request) {
+        var ends = listEnds(all.limitTo(all.listing())).toList();
+        var known = ends.stream().map(End::clusterId).collect(Collectors.toSet());
+        var ended = ends.stream().map(End::time).max(Comparator.naturalOrder()).orElse(Instant.MIN);
+        boolean hasPresentCluster = request.own().stream().anyMatch(known::contains);
+        return all.withoutClusters(all.segments().stream()
+                .filter(any -> hasPresentCluster
+                        || !Objects.requireNonNullElse(any.from(), any.until()).isAfter(ended))
+                .map(Segment::clusterId)
+                .filter(id -> !known.contains(id) && !request.own().contains(id))
+                .collect(Collectors.toSet()));
     }
 
     /** The last state in a snapshot or a segment. */
@@ -126,17 +147,23 @@ public final class LatestChoice {
         }
         var earlier = ofOwner.orElseThrow();
         String owner = request.owner().orElseThrow();
-        String why = Ascii.truncate(String.valueOf(cause.getMessage()), LONGEST_CAUSE, "...");
         if (request.mayFallBack() && ownerStandsForItself()) {
-            return Choice.of(earlier)
-                    .withWarning("another backup in this path may have later data, which was left out: " + why);
+            return Choice.of(earlier).withWarning(describeFallback(cause));
         }
         throw new SnapshotException(
                 cause.reason(),
-                "another backup in this path has later data than " + owner + ", but " + why
+                "another backup in this path has later data than " + owner + ", but " + shorten(cause)
                         + ". For the last state of " + owner + ", set to: {revision: " + earlier.revision()
                         + "}",
                 cause);
+    }
+
+    static String describeFallback(SnapshotException cause) {
+        return "another backup in this path may have later data, which was left out: " + shorten(cause);
+    }
+
+    private static String shorten(SnapshotException cause) {
+        return Ascii.truncate(String.valueOf(cause.getMessage()), LONGEST_CAUSE, "...");
     }
 
     /** An owner without changes stands for the continuous backup beside it, if there is one. */

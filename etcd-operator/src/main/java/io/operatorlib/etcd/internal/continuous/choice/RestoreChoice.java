@@ -7,6 +7,7 @@ import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -16,8 +17,9 @@ import java.util.function.Consumer;
  * The function from the listing of a store and a request to the state that is restored. An EtcdRestore, {@code restoreFrom}, the
  * condition {@code UsedForRebuild} and the preview of the kubectl plugin all ask it.
  *
- * <p><b>Guarantees.</b> A request that names its state gets that state or is refused; {@link LatestChoice} has the one exception. A
- * request that names none gets the newest snapshot, with a warning if that leaves out stored changes.
+ * <p><b>Guarantees.</b> A request that names its state gets that state or is refused; only a cluster without data may get
+ * an earlier state than the latest, with a warning. A request that names none gets the newest snapshot, with a warning if that leaves
+ * out stored changes.
  */
 public final class RestoreChoice {
 
@@ -60,24 +62,59 @@ public final class RestoreChoice {
             refuseEmptyStartBesideChanges();
             return SnapshotChoice.of(stored.listing(), request.own()).map(Choice::of); // refuses unreadable ones
         }
+        if (request.state() instanceof StateRequest.NewestSnapshot newest) {
+            return Optional.of(
+                    chooseNewest(newest.created().map(this::omitNeighbours).orElse(stored.listing())));
+        }
         if (!(request.state() instanceof Relative state)) {
             return Optional.of(Choice.of(findInAnyBackup()));
         }
         return Optional.of(
                 switch (state) {
                     case UNNAMED -> chooseUnnamed();
-                    case NEWEST_SNAPSHOT -> chooseNewest(stored.listing());
                     case LATEST -> new LatestChoice(stored, request).choose();
                     case LATEST_OR_EMPTY -> chooseForRebuild();
                 });
     }
 
-    private Choice chooseFrom(Snapshot named) {
-        if (request.state() == Relative.LATEST) {
-            return Choice.of(
-                    new PointChoice(stored.after(named), request.own(), reader).chooseLatest(/* named= */ true));
+    /**
+     * Leaves out the snapshots of other etcd clusters that are behind a verified, newest snapshot of this one. A snapshot from before the
+     * EtcdCluster's creation stays: an empty cluster that has taken the place of a lost one is backed up too.
+     */
+    private Catalog.Listing omitNeighbours(Instant created) {
+        var newest = stored.listing().snapshots().get(0).manifest();
+        if (!newest.verified() || !request.own().contains(newest.clusterId())) {
+            return stored.listing();
         }
-        return request.state() instanceof Relative ? Choice.of(named) : Choice.of(findTarget(stored.after(named)));
+        return stored.listing()
+                .filter(any -> any.manifest().clusterId().equals(newest.clusterId())
+                        || any.manifest().time().isBefore(created)
+                        || any.manifest().revision() > newest.revision());
+    }
+
+    private Choice chooseFrom(Snapshot named) {
+        var state = request.state();
+        if (state instanceof StateRequest.AtRevision || state instanceof StateRequest.AtTime) {
+            return Choice.of(findTarget(stored.after(named)));
+        }
+        return state == Relative.LATEST ? chooseLatestFrom(named) : Choice.of(named);
+    }
+
+    /** A backup whose snapshots are gone does not block a cluster that has no data to lose. */
+    private Choice chooseLatestFrom(Snapshot named) {
+        try {
+            return chooseEnd(stored.after(named));
+        } catch (SnapshotException e) {
+            if (!request.mayFallBack()) {
+                throw e;
+            }
+            return chooseEnd(stored.limitTo(stored.listing()).after(named))
+                    .withWarning(LatestChoice.describeFallback(e));
+        }
+    }
+
+    private Choice chooseEnd(StoredChanges among) {
+        return Choice.of(new PointChoice(among, request.own(), reader).chooseLatest(/* named= */ true));
     }
 
     private void refuseEmptyStartBesideChanges() {
@@ -121,7 +158,7 @@ public final class RestoreChoice {
     /** Without later changes nothing is replayed, so the volume needs no room for a second snapshot. */
     private Choice chooseForRebuild() {
         var candidates = findCandidates();
-        var relevant = findRelevantChanges(candidates);
+        var relevant = LatestChoice.omitOrphansOfNeighbours(findRelevantChanges(candidates), request);
         if (relevant.mayContinue(candidates.snapshots().get(0))) {
             return new LatestChoice(stored, request).choose();
         }

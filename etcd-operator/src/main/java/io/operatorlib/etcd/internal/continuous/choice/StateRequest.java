@@ -30,11 +30,16 @@ public record StateRequest(
     public enum Relative implements State {
         /** Neither field is set. Kubernetes drops {@code to: null}, so a target may have been meant. */
         UNNAMED,
-        /** Without later changes, as {@code kubectl etcd restore} takes it if it has no options. */
-        NEWEST_SNAPSHOT,
         LATEST,
         LATEST_OR_EMPTY
     }
+
+    /**
+     * The newest snapshot without later changes, as {@code kubectl etcd restore} takes it if it has no options.
+     *
+     * @param created when the EtcdCluster that gets the data was created
+     */
+    public record NewestSnapshot(Optional<Instant> created) implements State {}
 
     /** The state after a revision. */
     public record AtRevision(long revision) implements State {}

@@ -40,7 +40,10 @@ final class ModelFiles {
             write(snapshot, empty);
         }
         for (var changes : model.changes()) {
-            write(changes);
+            write(changes, model.clusterAt(changes.last()), keysOf(changes.backup()));
+        }
+        for (var changes : model.neighbour()) {
+            write(changes, "c", Optional.empty());
         }
     }
 
@@ -101,11 +104,11 @@ final class ModelFiles {
         Files.write(store.resolve(Manifest.keyOf(key)), manifest.json());
     }
 
-    private void write(StoreModel.Changes changes) throws IOException {
-        var encoding = Encoding.of(keysOf(changes.backup()), Optional.empty());
+    private void write(StoreModel.Changes changes, String clusterId, Optional<Path> secret) throws IOException {
+        var encoding = Encoding.of(secret, Optional.empty());
         var segment = new Segment(
                 "shop/db/changes/" + changes.backup(),
-                model.clusterAt(changes.last()),
+                clusterId,
                 changes.after(),
                 changes.last(),
                 timeOf(changes.after()),

@@ -259,13 +259,14 @@ final class ReplayCommandTest {
         assertThat(readKeys()).containsExactly("k2", "k3");
     }
 
-    @Test
-    void theUploaderOfAnotherClusterDoesNotBlockTheLatestStateOfTheNamedBackup() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --no-fallback"})
+    void theUploaderOfAnotherClusterDoesNotBlockTheLatestStateOfTheNamedBackup(String option) throws IOException {
         storeSegment("a-1-3-1000-3000");
         storeSnapshot("later", "b", 1, true, "neighbour");
         moveTo("neighbour", storeSegment("b-1-9-3000-900000"));
 
-        var restored = replay("latest", "--owner=shop/hourly", "--own=a", "--no-fallback");
+        var restored = replay("latest", ("--owner=shop/hourly --own=a" + option).split(" "));
 
         assertThat(restored.text("clusterId")).isEqualTo("a");
         assertThat(readKeys()).containsExactly("k2", "k3");
@@ -433,5 +434,67 @@ final class ReplayCommandTest {
                     .contains("different etcd clusters", "a.db");
         }
         assertThat(replay("3", "--owner=shop/hourly", "--own=b").exitCode()).isZero();
+    }
+
+    @Test
+    void theNewestSnapshotIsChosenBesideANeighbourButNotBesideAPredecessor() throws IOException {
+        storeSnapshot("neighbour", "b", 5, true, "hourly");
+        storeSnapshot("newest", "c", 9, true, "hourly");
+
+        assertThat(previewNewest("c", 1)).contains("\"snapshot\":\"newest.db\"");
+        assertThat(previewNewest("c", 2)).contains("different etcd clusters");
+        assertThat(previewNewest("b", 1)).contains("different etcd clusters");
+
+        storeSnapshot("neighbour", "b", 10, true, "hourly", Instant.ofEpochSecond(5));
+        assertThat(previewNewest("c", 1)).contains("different etcd clusters");
+    }
+
+    private String previewNewest(String clusterId, int createdSecond) {
+        return Run.snapshot(
+                        "list",
+                        "--target=file://" + store,
+                        "--cluster=shop/db",
+                        "--own=" + clusterId,
+                        "--created=" + Instant.ofEpochSecond(createdSecond))
+                .result()
+                .get("choice")
+                .toString();
+    }
+
+    @Test
+    void orphanedChangesOfAClusterThatRanAtTheSameTimeBlockOnlyThatCluster() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        moveTo("neighbour", storeSegment("b-1-5-2000-5000"));
+        moveTo("neighbour", storeSegment("b-5-9-5000-900000"));
+
+        assertThat(fetch("--or-empty").number("revision")).isEqualTo(3);
+        assertThat(replay("latest").number("revision")).isEqualTo(3);
+        assertThat(replay("latest", "--owner=shop/hourly", "--no-fallback").number("revision"))
+                .isEqualTo(3);
+        assertThat(replay("latest", "--own=b", "--no-fallback").reason()).isEqualTo("TargetUnavailable");
+    }
+
+    @Test
+    void orphanedChangesOfALaterClusterCountUnlessTheEarlierClusterStillExists() throws IOException {
+        storeSegment("a-1-3-1000-3000");
+        moveTo("other", storeSegment("b-5-9-5000-900000"));
+
+        assertThat(fetch("--or-empty").reason()).isEqualTo("TargetUnavailable");
+        assertThat(replay("latest", "--own=a", "--no-fallback").number("revision"))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void orphanedChangesAfterAGapBlockTheReplayOfANamedSnapshotOnlyIfItReplacesData() throws IOException {
+        String named = "--from=file://" + store + "/shop/db/a.db";
+        storeSegment("a-1-3-1000-3000");
+        moveTo("former", storeSegment("a-5-9-5000-9000"));
+
+        assertThat(replay("latest", named, "--no-fallback").reason()).isEqualTo("TargetUnavailable");
+        assertThat(replay("latest", named).text("warning")).contains("left out", "changes/former");
+        assertThat(readKeys()).containsExactly("k2", "k3");
+
+        storeSegment("a-5-9-5000-9000");
+        assertThat(replay("latest", named).reason()).isEqualTo("TargetUnavailable");
     }
 }

@@ -14,8 +14,10 @@ import java.util.stream.IntStream;
  *
  * @param keys the number of each backup's key; 0 for plain files
  * @param restoredAt the first revision of the second cluster
+ * @param neighbour the changes of an unrelated etcd cluster without snapshots, which runs all the time. They affect no result
  */
-record StoreModel(List<Integer> keys, int restoredAt, List<Snapshot> snapshots, List<Changes> changes) {
+record StoreModel(
+        List<Integer> keys, int restoredAt, List<Snapshot> snapshots, List<Changes> changes, List<Changes> neighbour) {
 
     static final int BACKUPS = 3;
     static final int REVISIONS = 30;
@@ -37,7 +39,8 @@ record StoreModel(List<Integer> keys, int restoredAt, List<Snapshot> snapshots, 
     static StoreModel generate(long seed) {
         var random = new SplittableRandom(seed);
         var keys = random.ints(BACKUPS, 0, random.nextBoolean() ? 1 : 3).boxed().toList();
-        var store = new StoreModel(keys, random.nextInt(2, 3 * REVISIONS), new ArrayList<>(), new ArrayList<>());
+        var store = new StoreModel(
+                keys, random.nextInt(2, 3 * REVISIONS), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (int revision :
                 random.ints(random.nextInt(7), 1, REVISIONS).distinct().sorted().toArray()) {
             var proof = random.nextBoolean() ? Proof.VERIFIED : Proof.values()[random.nextInt(3)];
@@ -53,6 +56,9 @@ record StoreModel(List<Integer> keys, int restoredAt, List<Snapshot> snapshots, 
                 }
                 after = last;
             }
+        }
+        if (!store.snapshots.isEmpty() && random.nextBoolean()) {
+            store.neighbour.add(new Changes(BACKUPS, 1, 2 * REVISIONS));
         }
         return store;
     }

@@ -286,9 +286,10 @@ public record Plan<T>(
      * plan.patchItems(pod, Map.of("spec", Map.of("containers", List.of(Map.of("name", "app", "image", "app:2")))));
      * }</pre>
      *
-     * <p>A name may occur twice in the object's list or in the patch, as for two mounts of one volume. An item of the patch then changes the last
-     * item that also has its {@code mountPath}, {@code kind}, {@code namespace} and {@code port}, as far as it sets them. If there is none, it is
-     * appended. So to mount a volume a second time, list both mounts.
+     * <p>Several items can share a name, as two mounts of one volume do. That is the case if the object's list has the name twice, or if the
+     * patch gives the name two values of {@code mountPath}, {@code kind} or {@code namespace}. An item of the patch then changes the last item
+     * that agrees with it in these fields and in {@code port}, as far as it sets them. If there is none, it is appended. So to mount a volume
+     * a second time, list both mounts.
      */
     public Plan<T> patchItems(KubernetesObject observed, Map<String, ?> patch) {
         return then(new Step.PatchItems(target(observed), patch));

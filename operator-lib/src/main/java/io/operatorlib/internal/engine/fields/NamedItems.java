@@ -1,16 +1,17 @@
 package io.operatorlib.internal.engine.fields;
 
 import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Multiset;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Merges lists of items with names, such as the containers of a pod, by their names. A JSON merge patch can only replace a
@@ -21,6 +22,9 @@ public final class NamedItems {
 
     /** Tells items with one name apart, such as the mounts of a volume, or the subjects of a RoleBinding. */
     private static final List<String> FULL_KEY = List.of(NAME, "mountPath", "kind", "namespace", "port");
+
+    /** Tells the items of a patch apart. It lacks the port: a Service's ports have unique names, so a second number overrides the first. */
+    private static final List<String> KEY_IN_PATCH = List.of("mountPath", "kind", "namespace");
 
     private NamedItems() {}
 
@@ -68,12 +72,11 @@ public final class NamedItems {
         for (int i = 0; i < live.size(); i++) {
             places.put(live.get(i).getAsJsonObject().get(NAME), i);
         }
-        Multiset<JsonElement> patched = HashMultiset.create();
-        patch.forEach(item -> patched.add(item.getAsJsonObject().get(NAME)));
+        Set<JsonElement> shared = findSharedNames(patch);
         for (JsonElement item : patch) {
             JsonObject change = item.getAsJsonObject();
             List<Integer> named = places.get(change.get(NAME));
-            boolean repeated = named.size() > 1 || patched.count(change.get(NAME)) > 1;
+            boolean repeated = named.size() > 1 || shared.contains(change.get(NAME));
             // of two variables with one name, the last one counts
             int index = Lists.reverse(named).stream()
                     .filter(place -> !repeated || agrees(result.get(place), change))
@@ -87,6 +90,22 @@ public final class NamedItems {
             result.set(index, Json.merged(there, resolved(there, change)));
         }
         return result;
+    }
+
+    /** The names that stand for several items in a patch. Any other repeated name stands for several changes of one item. */
+    private static Set<JsonElement> findSharedNames(JsonArray patch) {
+        var shared = new HashSet<JsonElement>();
+        for (String key : KEY_IN_PATCH) {
+            var firstValues = new HashMap<JsonElement, JsonElement>();
+            for (JsonElement item : patch) {
+                JsonElement name = item.getAsJsonObject().get(NAME);
+                JsonElement value = Json.at(item, key);
+                if (value != null && !Json.equal(value, firstValues.computeIfAbsent(name, any -> value))) {
+                    shared.add(name);
+                }
+            }
+        }
+        return shared;
     }
 
     private static boolean agrees(JsonElement item, JsonObject change) {

@@ -43,4 +43,31 @@ class NamedItemsTest {
     void theOnlyMountOfAVolumeIsFoundByItsName() {
         assertPatch(DATA, "{name: v, mountPath: moved}", "{name: v, mountPath: moved}");
     }
+
+    @Test
+    void aLaterPortOfThePatchOverridesAnEarlierOneWithItsName() {
+        String standard = "{name: http, port: 80}";
+        String custom = "{name: http, port: 8080}";
+        assertPatch(standard, standard + ", " + custom, custom);
+        assertPatch("", standard + ", " + custom, custom);
+    }
+
+    @Test
+    void severalChangesOfOneMountAreMerged() {
+        String moved = "{name: v, mountPath: moved}";
+        String readOnly = "{name: v, readOnly: true}";
+        String both = "{name: v, mountPath: moved, readOnly: true}";
+        assertPatch(DATA, moved + ", " + readOnly, both);
+        assertPatch("", readOnly + ", " + moved, both);
+        assertPatch(DATA, moved + ", " + moved, moved);
+        assertPatch(DATA, moved + ", {name: v, mountPath: null}", "{name: v}");
+    }
+
+    @Test
+    void subjectsAndBackendsWithOneNameStayApart() {
+        String subjects = "{name: s, namespace: a}, {name: s, namespace: b}";
+        assertPatch("", subjects, subjects);
+        String backends = "{name: b, port: 80}, {name: b, port: 81}";
+        assertPatch(backends, "{name: b, port: 80}", backends);
+    }
 }

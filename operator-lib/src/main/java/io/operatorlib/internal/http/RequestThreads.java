@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -43,7 +44,9 @@ final class RequestThreads implements Executor, AutoCloseable {
             return thread;
         };
         threads = Executors.newFixedThreadPool(number, daemons);
-        timer = new ScheduledThreadPoolExecutor(1, daemons);
+        // A request may set a limit after close(). It needs no alarm then, because the server has closed its
+        // connection.
+        timer = new ScheduledThreadPoolExecutor(1, daemons, new ThreadPoolExecutor.DiscardPolicy());
         timer.setRemoveOnCancelPolicy(true);
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code tools/test}, {@code .ci/run} and {@code tools/nightly} select, and that no failure ends as a success. */
@@ -40,6 +41,23 @@ class GateScriptsIT {
     void aWrongArgumentIsRefusedBeforeAnyBuild(String line) throws IOException {
         assertThat(run(2, line)).isNotBlank();
         assertThat(checkout.calls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MemberE2E, e2e, integration",
+        "ReleasedBehaviourIT, integration, comparison",
+        "ReleasedBehaviourIT -Dtest.run=comparison, comparison, integration"
+    })
+    void aRunDeletesOnlyItsOwnEarlierSummary(String arguments, String own, String other) throws IOException {
+        String prefix = "operator-lib/target/failsafe-reports/failsafe-summary-";
+        checkout.write(prefix + own + ".xml", "failed");
+        checkout.write(prefix + other + ".xml", "failed");
+
+        run(0, "tools/test " + arguments);
+
+        run(1, "test -e " + prefix + own + ".xml");
+        run(0, "test -e " + prefix + other + ".xml");
     }
 
     @Test

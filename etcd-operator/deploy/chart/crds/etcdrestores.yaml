@@ -294,7 +294,7 @@ spec:
                     format: int64
                     description: "The highest revision at which the data matched a hash from the running cluster. Absent if none was compared."
                 description: "The state that a restore with spec.to has reached."
-              clients:
+              clientsToRestart:
                 type: string
                 description: "The clients that you must restart, because their tokens no longer work."
               conditions:

@@ -41,11 +41,11 @@ groups:
 
       - alert: OperatorPollsFailing
         expr: |
-          sum by (job, controller, state) (operatorlib_polls_failing{job="etcd-operator"}) > 0
+          sum by (job, controller, type) (operatorlib_polls_failing{job="etcd-operator"}) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The controller {{ $labels.controller }} of {{ $labels.job }} cannot poll {{ $labels.state }}"
+          summary: "The controller {{ $labels.controller }} of {{ $labels.job }} cannot poll {{ $labels.type }}"
           runbook_url: docs/operations/alerts.md#operatorpollsfailing
 
       - alert: OperatorObjectsUnreadable

@@ -39,7 +39,7 @@ public interface ActionContext {
     }
 
     /**
-     * A client that can run commands in pods until the action ends. Declare its permissions with {@link ControllerOptions#podsMay}.
+     * A client that can run commands in pods until the action ends. Declare its permissions with {@link ControllerOptions#podClientMay}.
      *
      * @throws UnsupportedOperationException if a test has made this context and does not override the method
      */

@@ -1,6 +1,7 @@
 package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.internal.compat.DeprecatedTypes;
@@ -361,7 +362,7 @@ public record Controller<S, T>(
 
     /**
      * As {@link #polls(Class, Duration, Duration, ExternalStateSource)}, for state that a command in a pod prints, or that is in a pod's log.
-     * Declare the permissions with {@link ControllerOptions#podsMay}.
+     * Declare the permissions with {@link ControllerOptions#podClientMay}.
      *
      * @param deadline for one poll with all its commands
      */
@@ -467,19 +468,19 @@ public record Controller<S, T>(
      * Secret gets a finalizer, which goes with the last resource that names the Secret. The operator then watches and patches Secrets.
      *
      * <pre>{@code
-     * controller.cleanupNeeds("example.com/dns-record", site -> Set.of(site.spec().tokenSecret()))
+     * controller.cleanupNeedsSecrets("example.com/dns-record", site -> Set.of(site.spec().tokenSecret()))
      * }</pre>
      *
      * @param secrets a pure function that names Secrets in the resource's namespace, which the resource does not own
      */
-    public Controller<S, T> cleanupNeeds(String finalizer, Function<Resource<S, T>, Set<String>> secrets) {
+    public Controller<S, T> cleanupNeedsSecrets(String finalizer, Function<Resource<S, T>, Set<String>> secrets) {
         return SecretNeeds.add(
                 this, new SecretNeeds.Need<>(finalizer, Objects.requireNonNull(secrets), resource -> true));
     }
 
     /** Lets plans {@linkplain Plan#apply(ExternalKind, String, Object) apply} the objects of an external system, and adds their cleanup. */
     public Controller<S, T> manages(ExternalSystem<S, T> system) {
-        return system.addTo(this);
+        return ExternalInternals.addSystem(this, system);
     }
 
     /**

@@ -247,7 +247,7 @@ public final class ControllerOptions {
      *
      * @param methods {@code "exec"}, {@code "log"}, or both
      */
-    public ControllerOptions podsMay(String... methods) {
+    public ControllerOptions podClientMay(String... methods) {
         List<String> names = List.of(methods);
         if (names.isEmpty() || !List.of("exec", "log").containsAll(names)) {
             throw new IllegalArgumentException("name exec, log or both, not " + names);

@@ -2,7 +2,7 @@ package io.operatorlib;
 
 /**
  * Runs commands in pods, and reads their logs. A poll gets one from {@link Controller#pollsPods}, and an action from
- * {@link ActionContext#pods}. Declare the permissions with {@link ControllerOptions#podsMay}.
+ * {@link ActionContext#pods}. Declare the permissions with {@link ControllerOptions#podClientMay}.
  *
  * <p>No command starts after this replica has lost the leadership. Nothing is retried. Output is decoded as UTF-8, and may have up to 4 MiB.
  */

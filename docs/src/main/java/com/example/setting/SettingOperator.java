@@ -96,7 +96,7 @@ public final class SettingOperator {
         return Operator.named("setting-operator")
                 .defaults(Defaults.V0_4)
                 .crd(Crd.hub(SETTING))
-                .options(ControllerOptions.of(SETTING).podsMay("exec", "log"))
+                .options(ControllerOptions.of(SETTING).podClientMay("exec", "log"))
                 .controller(Controller.of(SETTING)
                         .referencesLocal(
                                 labelled, setting -> Set.of(setting.spec().pod()))

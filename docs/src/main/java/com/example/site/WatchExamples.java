@@ -83,7 +83,7 @@ final class WatchExamples {
     static Controller<SiteSpec, SiteStatus> keepingToken(Controller<SiteSpec, SiteStatus> controller) {
         return controller
                 .cleanup("example.com/dns-record", WatchExamples::unregisterIfPossible)
-                .cleanupNeeds("example.com/dns-record", site -> Set.of("dns"));
+                .cleanupNeedsSecrets("example.com/dns-record", site -> Set.of("dns"));
     }
     // endregion
 

@@ -7,7 +7,7 @@ import com.example.beside.Recipes.WorkerStatus;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
-import io.operatorlib.crashtest.CrdChecks;
+import io.operatorlib.crashtest.ShadedCrdCheck;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.CrdCheck;
 import io.operatorlib.testing.Sim;
@@ -25,7 +25,7 @@ class RecipesTest {
     // region check
     @Test
     void theCrdsCanReplaceTheReleasedOnes() {
-        CrdChecks.verify(
+        ShadedCrdCheck.verify(
                 Path.of("src/test/resources/shops/released.yaml"), Path.of("src/test/resources/shops/crd.yaml"));
     }
     // endregion

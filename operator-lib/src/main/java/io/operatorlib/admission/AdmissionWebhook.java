@@ -97,7 +97,7 @@ public final class AdmissionWebhook<S> {
      * @throws IllegalStateException if there is such a function already, or the kind is a custom one
      */
     public AdmissionWebhook<S> merges(Function<AdmissionRequest<S>, S> function) {
-        if (selector().isEmpty()) {
+        if (settings.selector().isEmpty()) {
             throw new IllegalStateException("merges(...) is for built-in kinds: use defaults(...) for " + kind());
         }
         requireFirst(settings.merger(), "merges");
@@ -194,7 +194,7 @@ public final class AdmissionWebhook<S> {
     }
 
     private void requireCustomKind(String method) {
-        if (!selector().isEmpty()) {
+        if (!settings.selector().isEmpty()) {
             throw new IllegalStateException(method + "(...) is for custom kinds: use merges(...) for " + kind());
         }
     }
@@ -265,22 +265,8 @@ public final class AdmissionWebhook<S> {
         return settings.lookups();
     }
 
-    /**
-     * The function given to {@link #merges}.
-     *
-     * @hidden
-     */
-    public Optional<Function<AdmissionRequest<S>, S>> merger() {
-        return Optional.ofNullable(settings.merger());
-    }
-
-    /**
-     * The labels given to {@link #of(Selection)}; empty for a custom kind.
-     *
-     * @hidden
-     */
-    public Map<String, String> selector() {
-        return settings.selector();
+    WebhookSettings<S> settings() {
+        return settings;
     }
 
     /** Tells whether {@link #failOpen} was called. */

@@ -68,9 +68,8 @@ public final class ExternalKind<D> {
         return type;
     }
 
-    /** Tells whether a listed value needs no update. */
-    public boolean matches(D found, D wanted) {
-        return Objects.equals(compared.apply(found), compared.apply(wanted));
+    Function<D, ?> compared() {
+        return compared;
     }
 
     /** The name of the kind. */

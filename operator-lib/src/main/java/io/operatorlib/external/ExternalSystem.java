@@ -4,7 +4,6 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
-import io.operatorlib.internal.engine.DeclaredSystems;
 import io.operatorlib.internal.engine.systems.ImmutableSystemSettings;
 import io.operatorlib.internal.engine.systems.SystemSettings;
 import io.operatorlib.internal.kube.Names;
@@ -61,7 +60,7 @@ public final class ExternalSystem<S, T> {
 
     /**
      * Names a Secret beside each resource, whose values clients get from {@link ExternalCall#credential}. The Secret is kept for the
-     * cleanup, as by {@link Controller#cleanupNeeds}.
+     * cleanup, as by {@link Controller#cleanupNeedsSecrets}.
      */
     public ExternalSystem<S, T> credentials(Function<Resource<S, T>, String> secret) {
         return new ExternalSystem<>(settings.withCredentials(secret));
@@ -112,12 +111,7 @@ public final class ExternalSystem<S, T> {
         return time;
     }
 
-    /**
-     * Use {@link Controller#manages}.
-     *
-     * @hidden
-     */
-    public Controller<S, T> addTo(Controller<S, T> controller) {
-        return DeclaredSystems.add(controller, settings);
+    SystemSettings<S, T> settings() {
+        return settings;
     }
 }

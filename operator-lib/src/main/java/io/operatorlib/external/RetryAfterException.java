@@ -11,16 +11,16 @@ import java.util.Objects;
 public final class RetryAfterException extends ActionRejectedException {
     private static final long serialVersionUID = 1;
 
-    private final Duration pause;
+    private final Duration retryAfter;
 
     /** @param message for people */
-    public RetryAfterException(Duration pause, String message) {
+    public RetryAfterException(Duration retryAfter, String message) {
         super("TooManyRequests", message);
-        this.pause = Objects.requireNonNull(pause);
+        this.retryAfter = Objects.requireNonNull(retryAfter);
     }
 
     /** The time for which the system has asked. */
-    public Duration pause() {
-        return pause;
+    public Duration retryAfter() {
+        return retryAfter;
     }
 }

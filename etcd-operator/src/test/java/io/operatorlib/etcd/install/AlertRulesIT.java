@@ -163,9 +163,9 @@ final class AlertRulesIT {
                                         "1")),
                 new Firing(
                         "OperatorPollsFailing",
-                        CONTROLLER + ",state='Users'",
+                        CONTROLLER + ",type='Users'",
                         state("no answer")
-                                .leader("operatorlib_polls_failing{controller='etcdcluster',state='Users'}", "1")),
+                                .leader("operatorlib_polls_failing{controller='etcdcluster',type='Users'}", "1")),
                 new Firing(
                         "OperatorObjectsUnreadable",
                         CONTROLLER,

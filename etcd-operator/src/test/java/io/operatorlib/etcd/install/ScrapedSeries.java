@@ -74,7 +74,7 @@ final class ScrapedSeries {
                 .leader("controller_runtime_active_workers{controller='etcdcluster'}", "1")
                 .leader("workqueue_depth{controller='etcdcluster',priority='0'}", "0")
                 .leader("operatorlib_workers_hanging{controller='etcdcluster'}", "0")
-                .leader("operatorlib_polls_failing{controller='etcdcluster',state='Users'}", "0")
+                .leader("operatorlib_polls_failing{controller='etcdcluster',type='Users'}", "0")
                 .leader("operatorlib_objects_unreadable{controller='etcdcluster'}", "0")
                 .leader("operatorlib_resources_failing{controller='etcdcluster',reason='Forbidden'}", "0");
     }

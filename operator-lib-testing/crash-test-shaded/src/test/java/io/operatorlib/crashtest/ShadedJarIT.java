@@ -57,9 +57,9 @@ class ShadedJarIT {
         Path next = Files.writeString(folder.resolve("next.yaml"), CRD.replace("currency: {", "money: {"));
         String change = "shops.example.com v1 .spec.currency: field removed";
 
-        CrdChecks.verify(released, released);
-        assertThatThrownBy(() -> CrdChecks.verify(released, next)).hasMessageContaining(change);
-        assertThat(CrdChecks.findBreakingChanges(released, next)).containsExactly(change);
+        ShadedCrdCheck.verify(released, released);
+        assertThatThrownBy(() -> ShadedCrdCheck.verify(released, next)).hasMessageContaining(change);
+        assertThat(ShadedCrdCheck.findBreakingChanges(released, next)).containsExactly(change);
         assertThatCheckEnds(released, next, 1, change);
     }
 
@@ -75,7 +75,8 @@ class ShadedJarIT {
     }
 
     private static void assertThatCheckEnds(Path released, Path next, int exitCode, String message) throws Exception {
-        var result = Command.of(Command.JAVA, "-Xmx32m", "-cp", findJar(), CrdChecks.class.getName(), released, next)
+        var result = Command.of(
+                        Command.JAVA, "-Xmx32m", "-cp", findJar(), ShadedCrdCheck.class.getName(), released, next)
                 .run();
         assertThat(result.output()).contains(message);
         assertThat(result.exitCode()).isEqualTo(exitCode);

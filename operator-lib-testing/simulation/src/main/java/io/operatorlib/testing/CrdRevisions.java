@@ -18,7 +18,7 @@ import java.util.List;
  *
  * <pre>{@code
  * Path file = Path.of("crd-revisions.txt");
- * CrdRevisions.check(ShopOperator.operator(), file);
+ * CrdRevisions.verifyWithoutRecording(ShopOperator.operator(), file);
  * if (System.getProperty("release") != null) {
  *     CrdRevisions.record(ShopOperator.operator(), file);
  * }
@@ -53,14 +53,14 @@ public final class CrdRevisions {
      *
      * @throws AssertionError for the changes that {@link #verify} refuses
      */
-    public static void check(Operator operator, Path file) {
+    public static void verifyWithoutRecording(Operator operator, Path file) {
         compare(operator, file).requireFile();
     }
 
     /**
      * Checks the CRDs of an operator, and records their revisions as released. Commit the file, and the folder beside it.
      *
-     * @throws AssertionError if {@link #check} fails; nothing is recorded then
+     * @throws AssertionError if {@link #verifyWithoutRecording} fails; nothing is recorded then
      */
     public static void record(Operator operator, Path file) {
         RevisionFiles files = compare(operator, file);

@@ -112,7 +112,7 @@ public final class DeclaredSystems {
         }
         for (SecretNeeds.Need<?, ?> need : SecretNeeds.of(controller).all()) {
             if (!controller.finalizers().contains(need.cleanup())) {
-                throw new IllegalArgumentException("cleanupNeeds names " + need.cleanup()
+                throw new IllegalArgumentException("cleanupNeedsSecrets names " + need.cleanup()
                         + ", but the controller's finalizers are " + controller.finalizers());
             }
         }

@@ -82,7 +82,7 @@ final class ApiPodClient implements PodClient {
                 throw unknown(subject, RUNTIME_ID.matcher(why).replaceAll("..."));
             }
             String advice = reply.status() == 403
-                    ? ". If the permission is missing, declare it with ControllerOptions.podsMay"
+                    ? ". If the permission is missing, declare it with ControllerOptions.podClientMay"
                     : "";
             throw new PodClientException(Reason.REQUEST_REFUSED, subject + " was refused: " + why + advice, null);
         } catch (KubeApi.NoReplyException e) {

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.webhook;
 
+import static io.operatorlib.admission.AdmissionInternals.mergerOf;
+
 import com.google.gson.JsonObject;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
@@ -47,7 +49,7 @@ public enum AdmissionPhase {
 
     /** What a webhook does in this phase, and to which resource, as in {@code validate.sites.example.com}. */
     String nameOf(AdmissionWebhook<?> webhook) {
-        return (this == DEFAULT && webhook.merger().isPresent() ? "merge" : verb) + "." + resourceOf(webhook);
+        return (this == DEFAULT && mergerOf(webhook).isPresent() ? "merge" : verb) + "." + resourceOf(webhook);
     }
 
     /** The plural of a webhook's kind, with its group if it has one. */
@@ -65,7 +67,7 @@ public enum AdmissionPhase {
         return this == DEFAULT
                 ? webhook.defaulter().isPresent()
                         || webhook.labeler().isPresent()
-                        || webhook.merger().isPresent()
+                        || mergerOf(webhook).isPresent()
                 : webhook.validator().isPresent();
     }
 }

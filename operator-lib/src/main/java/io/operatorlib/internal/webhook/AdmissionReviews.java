@@ -1,5 +1,8 @@
 package io.operatorlib.internal.webhook;
 
+import static io.operatorlib.admission.AdmissionInternals.mergerOf;
+import static io.operatorlib.admission.AdmissionInternals.selectorOf;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -167,7 +170,7 @@ public final class AdmissionReviews {
             typed = withLookups(webhook, typed(webhook.kind(), request));
         } catch (CodecException e) {
             // after the defaults the API server checks the schema of a custom kind, and reports all errors at once
-            return phase == AdmissionPhase.DEFAULT && webhook.selector().isEmpty()
+            return phase == AdmissionPhase.DEFAULT && selectorOf(webhook).isEmpty()
                     ? allowed()
                     : response(
                             request,
@@ -254,7 +257,7 @@ public final class AdmissionReviews {
                 sent.add("spec", spec);
             }
         });
-        webhook.merger().ifPresent(merger -> {
+        mergerOf(webhook).ifPresent(merger -> {
             JsonObject merged = ObjectMerge.merge(sent, codec.encodeObject(result(merger.apply(request))));
             merged.asMap().forEach((field, value) -> {
                 if (!Json.equal(sent.get(field), value)) {

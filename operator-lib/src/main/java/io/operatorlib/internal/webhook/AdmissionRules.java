@@ -1,5 +1,7 @@
 package io.operatorlib.internal.webhook;
 
+import static io.operatorlib.admission.AdmissionInternals.selectorOf;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
@@ -63,7 +65,7 @@ public record AdmissionRules(
             if (Stream.of(AdmissionPhase.values())
                     .noneMatch(phase -> phase.usedBy(webhook) || phase.getsDeletions(webhook))) {
                 throw new IllegalArgumentException("the admission webhook of " + webhook.kind() + " does nothing: add "
-                        + (webhook.selector().isEmpty() ? ".defaults(...)" : ".merges(...)") + " or .validates(...)");
+                        + (selectorOf(webhook).isEmpty() ? ".defaults(...)" : ".merges(...)") + " or .validates(...)");
             }
             if (!names.add(AdmissionPhase.VALIDATE.nameOf(webhook))) {
                 throw new IllegalArgumentException(
@@ -93,7 +95,7 @@ public record AdmissionRules(
 
     /** The namespaces that the operator was told to watch, but that one of its webhooks leaves out. */
     List<String> findWatchedButExcluded() {
-        return webhooks.stream().allMatch(webhook -> webhook.selector().isEmpty())
+        return webhooks.stream().allMatch(webhook -> selectorOf(webhook).isEmpty())
                 ? List.of()
                 : namespaces.stream().filter(excluded::contains).toList();
     }
@@ -107,7 +109,7 @@ public record AdmissionRules(
                 .forEach(webhook -> entries.add(entryForDeletions(phase, webhook, clientConfig)));
         var metadata = new JsonObject();
         metadata.addProperty("name", name);
-        if (webhooks.stream().anyMatch(webhook -> !webhook.selector().isEmpty())) {
+        if (webhooks.stream().anyMatch(webhook -> !selectorOf(webhook).isEmpty())) {
             var annotations = new JsonObject();
             annotations.addProperty(EXCLUDED, String.join(",", excluded));
             metadata.add("annotations", annotations);
@@ -209,7 +211,7 @@ public record AdmissionRules(
         JsonObject entry = entry(phase, webhook, clientConfig);
         entry.addProperty("name", qualify("delete." + AdmissionPhase.resourceOf(webhook), webhook));
         entry.add("rules", listOf(rule(webhook.kind(), "DELETE")));
-        if (webhook.selector().isEmpty()) {
+        if (selectorOf(webhook).isEmpty()) {
             entry.remove("matchConditions");
         } else {
             entry.add("matchConditions", conditions(SelectedObjects.FIRST_DELETION));
@@ -219,7 +221,7 @@ public record AdmissionRules(
 
     /** The API server's errors name the entry. The group of a built-in kind would not tell the user which operator has refused. */
     private String qualify(String entry, AdmissionWebhook<?> webhook) {
-        return webhook.selector().isEmpty() ? entry : entry + "." + name;
+        return selectorOf(webhook).isEmpty() ? entry : entry + "." + name;
     }
 
     private static JsonArray conditions(String expression) {

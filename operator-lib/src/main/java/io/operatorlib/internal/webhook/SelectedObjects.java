@@ -1,5 +1,7 @@
 package io.operatorlib.internal.webhook;
 
+import static io.operatorlib.admission.AdmissionInternals.selectorOf;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
@@ -37,7 +39,7 @@ public final class SelectedObjects {
 
     /** Empty for the webhook of a custom kind. */
     static Optional<SelectedObjects> of(AdmissionWebhook<?> webhook) {
-        return Optional.of(webhook.selector())
+        return Optional.of(selectorOf(webhook))
                 .filter(labels -> !labels.isEmpty())
                 .map(SelectedObjects::new);
     }

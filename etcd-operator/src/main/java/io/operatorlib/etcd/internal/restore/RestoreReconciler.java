@@ -309,7 +309,7 @@ final class RestoreReconciler {
     private Optional<String> findClients() {
         return request.flatMap(RestoreRequest::clients)
                 .or(() -> findCurrent().map(Restoration::clients))
-                .or(() -> seen.status().map(RestoreStatus::clients));
+                .or(() -> seen.status().map(RestoreStatus::clientsToRestart));
     }
 
     private static Plan<RestoreStatus> reportWait(String reason, String message) {

@@ -19,7 +19,7 @@ public record RestoreStatus(
         Reached restoredTo,
 
         @Description("The clients that you must restart, because their tokens no longer work.") @Nullable
-        String clients) {
+        String clientsToRestart) {
     public static final RestoreStatus NONE = new RestoreStatus(null, null, null, null, null);
 
     /** The end of a replay. It is also stored in the records of a restore. */

@@ -28,7 +28,7 @@ class ${kind}OperatorTest {
     @Test
     void aChangedSchemaHasANewRevision() {
         Path released = Path.of("crd-revisions.txt");
-        CrdRevisions.check(${kind}Operator.operator(), released);
+        CrdRevisions.verifyWithoutRecording(${kind}Operator.operator(), released);
         if (System.getProperty("release") != null) {
             CrdRevisions.record(${kind}Operator.operator(), released);
         }

@@ -36,15 +36,15 @@ class CrdRevisionsTest {
     @Test
     void aRevisionChangesFreelyUntilItIsRecorded() {
         Path file = folder.resolve("revisions");
-        CrdRevisions.check(operator(NEW.revision(1)), file);
-        CrdRevisions.check(operator(OLD.revision(1)), file);
+        CrdRevisions.verifyWithoutRecording(operator(NEW.revision(1)), file);
+        CrdRevisions.verifyWithoutRecording(operator(OLD.revision(1)), file);
         assertThat(folder).isEmptyDirectory();
 
         CrdRevisions.record(operator(OLD.revision(1)), file);
-        assertThatThrownBy(() -> CrdRevisions.check(operator(NEW.revision(1)), file))
+        assertThatThrownBy(() -> CrdRevisions.verifyWithoutRecording(operator(NEW.revision(1)), file))
                 .hasMessageContaining("set .revision(2)");
-        CrdRevisions.check(operator(NEW.revision(2)), file);
-        CrdRevisions.check(operator(OLD.revision(2)), file);
+        CrdRevisions.verifyWithoutRecording(operator(NEW.revision(2)), file);
+        CrdRevisions.verifyWithoutRecording(operator(OLD.revision(2)), file);
     }
 
     @Test

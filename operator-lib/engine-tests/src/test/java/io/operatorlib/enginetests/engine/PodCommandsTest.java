@@ -135,7 +135,7 @@ class PodCommandsTest {
         assertThat(cluster.get("/apis/example.com/v1/namespaces/default/servers/db")
                         .orElseThrow()
                         .toString())
-                .contains("ControllerOptions.podsMay");
+                .contains("ControllerOptions.podClientMay");
 
         KubeApi stranger = sim.client(cluster.server().as(Caller.user("stranger")));
         RunningOperator running =
@@ -171,7 +171,7 @@ class PodCommandsTest {
     }
 
     private Operator declared() {
-        return undeclared().options(ControllerOptions.of(KIND).podsMay("exec"));
+        return undeclared().options(ControllerOptions.of(KIND).podClientMay("exec"));
     }
 
     private Operator undeclared() {

@@ -216,7 +216,8 @@ class RecordedReleasesTest {
         release(NOTES.first());
         Files.delete(file());
 
-        assertThatThrownBy(() -> CrdRevisions.check(Operator.named("notes").crd(NOTES.removed()), file()))
+        assertThatThrownBy(() -> CrdRevisions.verifyWithoutRecording(
+                        Operator.named("notes").crd(NOTES.removed()), file()))
                 .hasMessageContaining("is missing: restore it");
     }
 }

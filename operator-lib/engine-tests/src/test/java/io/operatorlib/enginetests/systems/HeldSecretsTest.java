@@ -88,7 +88,7 @@ class HeldSecretsTest {
     void theOperatorKeepsItsRoleInADeletedNamespaceUntilTheSecretIsReleased() {
         var controller = Controller.of(Broker.TENANT)
                 .cleanup("example.com/a", seen -> Plan.withoutStatus())
-                .cleanupNeeds("example.com/a", tenant -> Set.of("admin"));
+                .cleanupNeedsSecrets("example.com/a", tenant -> Set.of("admin"));
         String team = "/api/v1/namespaces/team";
         String bindings = "/apis/rbac.authorization.k8s.io/v1/namespaces/team/rolebindings";
         BiConsumer<String, String> create =

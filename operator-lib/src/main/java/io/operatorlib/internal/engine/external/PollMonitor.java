@@ -40,7 +40,7 @@ public final class PollMonitor {
             failing.put(poll.type(), resources);
             counter(poll.type(), "error"); // a rate needs the zero before the first failure
             gauges.add(Gauge.builder("operatorlib.polls.failing", () -> expectsFailures ? 0 : resources.size())
-                    .tags(controller.and("state", poll.type().getSimpleName()))
+                    .tags(controller.and("type", poll.type().getSimpleName()))
                     .register(meters));
         }
     }
@@ -66,7 +66,7 @@ public final class PollMonitor {
 
     private Counter counter(Class<?> type, String result) {
         return Counter.builder("operatorlib.polls")
-                .tags(controller.and("state", type.getSimpleName(), "result", result))
+                .tags(controller.and("type", type.getSimpleName(), "result", result))
                 .register(meters);
     }
 

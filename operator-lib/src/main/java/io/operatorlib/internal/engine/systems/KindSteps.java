@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Step;
+import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
@@ -76,7 +77,7 @@ final class KindSteps<S, T, D> {
             steps.add(DeprecatedTypes.stepOf(new RunOnce(change, new Step.Remember(keyOfPassword(name), stamp))));
         }
         D found = kind.type().cast(Objects.requireNonNull(listed.get(name)));
-        if (kind.matches(found, wanted)) {
+        if (ExternalInternals.matches(kind, found, wanted)) {
             return Optional.empty();
         }
         steps.add(DeprecatedTypes.stepOf(change(

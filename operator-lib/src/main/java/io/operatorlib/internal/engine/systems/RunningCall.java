@@ -88,7 +88,7 @@ final class RunningCall implements ExternalCall {
     /** Takes note of what the client has thrown, and returns it without secrets: many systems repeat the request in their error. */
     Exception fail(Exception e) {
         if (e instanceof RetryAfterException asked) {
-            pacer.pause(asked.pause());
+            pacer.pause(asked.retryAfter());
         }
         String reason = e instanceof ActionRejectedException rejected
                 ? rejected.reason()

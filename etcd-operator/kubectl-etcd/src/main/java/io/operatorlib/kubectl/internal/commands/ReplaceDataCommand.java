@@ -233,8 +233,8 @@ abstract class ReplaceDataCommand extends ChangeCommand {
             lines.add("Proven:   "
                     + (proven.isEmpty() ? "no: no hash of the cluster was compared" : "up to revision " + proven));
         }
-        if (ended.has("status.clients")) {
-            lines.add("Clients:  " + ended.text("status.clients"));
+        if (ended.has("status.clientsToRestart")) {
+            lines.add("Clients:  " + ended.text("status.clientsToRestart"));
         }
         if (ended.has("status.undo")) {
             lines.add("Undo:     " + kubectl.suggest("etcd", "undo", clusterName, ended.name()));

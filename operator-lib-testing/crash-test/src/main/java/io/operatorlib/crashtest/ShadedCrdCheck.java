@@ -10,11 +10,11 @@ import java.util.List;
  * class path with any release of the library.
  *
  * <pre>{@code
- * CrdChecks.verify(Path.of("released-crds"), Path.of("target/classes/META-INF/fabric8"));
+ * ShadedCrdCheck.verify(Path.of("released-crds"), Path.of("target/classes/META-INF/fabric8"));
  * }</pre>
  */
-public final class CrdChecks {
-    private CrdChecks() {}
+public final class ShadedCrdCheck {
+    private ShadedCrdCheck() {}
 
     /**
      * Checks that the new CRDs can replace the released ones. Each path is a file or a folder.

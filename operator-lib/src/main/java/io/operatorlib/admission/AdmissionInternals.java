@@ -1,0 +1,26 @@
+package io.operatorlib.admission;
+
+import io.operatorlib.internal.InternalApi;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What the webhook server needs of an {@link AdmissionWebhook}. It is not meant for users.
+ *
+ * @hidden
+ */
+@InternalApi(stable = false)
+public final class AdmissionInternals {
+    private AdmissionInternals() {}
+
+    /** The function given to {@link AdmissionWebhook#merges}. */
+    public static <S> Optional<Function<AdmissionRequest<S>, S>> mergerOf(AdmissionWebhook<S> webhook) {
+        return Optional.ofNullable(webhook.settings().merger());
+    }
+
+    /** The labels that select the objects of a built-in kind; empty for a custom kind. */
+    public static Map<String, String> selectorOf(AdmissionWebhook<?> webhook) {
+        return webhook.settings().selector();
+    }
+}

@@ -18,7 +18,7 @@ record ClusterReport(ClusterView cluster, Decision decision) {
         return new PostgresStatus(
                 cluster.designation().primary(),
                 (int) answers.stream()
-                        .filter(state -> state.serves() && state.fit())
+                        .filter(state -> state.serves() && state.fit() && !state.replayPaused())
                         .count(),
                 reported.stream()
                         .mapToInt(PostgresStatus.Instance::timeline)
@@ -59,7 +59,7 @@ record ClusterReport(ClusterView cluster, Decision decision) {
         return Optional.of(cluster.state(cluster.designation().restart()))
                 .filter(state -> state.serves() && state.fit() && state.data().pendingRestart())
                 .map(InstanceState::problem)
-                .filter(problem -> !problem.isEmpty());
+                .filter(problem -> !problem.isEmpty() && !problem.startsWith(InstanceState.REPLAY_PAUSED));
     }
 
     private boolean isInService(String instance) {

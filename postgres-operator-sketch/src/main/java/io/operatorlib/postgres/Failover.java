@@ -120,7 +120,8 @@ final class Failover {
                 .min(Comparator.comparing((InstanceState state) -> !cluster.preferred(state))
                         .thenComparing(state -> !state.fit())
                         .thenComparing(state ->
-                                cluster.outdated(state.name()) || state.data().pendingRestart()))
+                                cluster.outdated(state.name()) || state.data().pendingRestart())
+                        .thenComparing(InstanceState::replayPaused))
                 .orElse(best);
         if (chosen.name().equals(designation.primary()) && chosen.revision() < designation.revision()) {
             return hold(Reason.PRIMARY_STARTING, chosen.name() + " has not read its designation yet");

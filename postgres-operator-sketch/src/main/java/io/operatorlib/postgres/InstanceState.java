@@ -76,6 +76,12 @@ public record InstanceState(
         }
     }
 
+    /**
+     * The words in {@link #problem} by which an agent reports that its replica does not replay the log. Operators and agents of
+     * different releases share them, so they must not change.
+     */
+    public static final String REPLAY_PAUSED = "its replay is paused";
+
     /** The state of an instance that does not answer. */
     static final InstanceState SILENT =
             new InstanceState("", Role.SILENT, Data.NONE, false, 0, -1, 0, false, "it does not answer");
@@ -91,6 +97,11 @@ public record InstanceState(
     /** Tells whether it is the primary, or a replica that streams and could take over. */
     boolean serves() {
         return primary() || (data.streaming() && fit);
+    }
+
+    /** Tells whether it is a replica whose clients read old data. It may still stream, confirm commits and take over. */
+    boolean replayPaused() {
+        return replica() && problem.contains(REPLAY_PAUSED);
     }
 
     /** Tells whether its commits wait for this standby, or for one of several that include it. */

@@ -125,8 +125,17 @@ final class Planner {
                             designation.handedTo(""),
                             Reason.SWITCHING_OVER,
                             primary + " hands over to " + spec.primary())
-                    : hold(Reason.ALL_SERVING, "all instances serve");
+                    : reportHealth();
         });
+    }
+
+    /** A paused replay comes last, so that it delays no change: a restart or a promotion ends the pause. */
+    private Decision reportHealth() {
+        return designation.members().stream()
+                .filter(name -> state(name).replayPaused())
+                .findFirst()
+                .map(name -> hold(Reason.REPLICA_NOT_STREAMING, explained(name + " is not healthy", name)))
+                .orElseGet(() -> hold(Reason.ALL_SERVING, "all instances serve"));
     }
 
     private Optional<Decision> changeMembers(String primary) {

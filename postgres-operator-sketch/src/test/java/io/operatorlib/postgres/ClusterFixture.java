@@ -139,6 +139,19 @@ final class ClusterFixture {
                 s.name(), s.role(), s.data(), s.leaseFree(), s.term(), 0, s.epoch(), s.fit(), s.problem());
     }
 
+    static InstanceState paused(InstanceState s) {
+        return new InstanceState(
+                s.name(),
+                s.role(),
+                s.data(),
+                s.leaseFree(),
+                s.term(),
+                s.revision(),
+                s.epoch(),
+                s.fit(),
+                "its replay is paused");
+    }
+
     static InstanceState unfit(InstanceState s, String problem) {
         return new InstanceState(
                 s.name(), s.role(), s.data(), s.leaseFree(), s.term(), s.revision(), s.epoch(), false, problem);

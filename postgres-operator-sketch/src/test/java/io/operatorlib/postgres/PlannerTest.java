@@ -59,6 +59,34 @@ class PlannerTest {
     }
 
     @Test
+    void aReplicaWhoseReplayIsPausedIsNotHealthy() {
+        cluster.state("db-2", ClusterFixture::paused);
+        var report = new ClusterReport(cluster.view(), cluster.decide());
+        assertThat(report.ready())
+                .isEqualTo(Condition.ready(true, "ReplicaNotStreaming", "db-2 is not healthy: its replay is paused"));
+        assertThat(report.status().ready()).isEqualTo(2);
+    }
+
+    @Test
+    void aPausedReplayDelaysNoChangeAndRefusesNoParameter() {
+        cluster.state("db-2", ClusterFixture::paused).spec(ClusterFixture.preferred("db-3"));
+        assertThat(cluster.decide().reason()).isEqualTo(Reason.SWITCHING_OVER);
+        cluster.state("db-2", ClusterFixture::pending);
+        assertThat(cluster.updated().restart()).isEqualTo("db-2");
+        cluster.designation(designation -> designation.withRestart("db-2"));
+        assertThat(new ClusterReport(cluster.view(), cluster.decide()).refusal())
+                .isEmpty();
+    }
+
+    @Test
+    void aReplicaWhoseReplayIsPausedIsChosenIfItHasReceivedMore() {
+        cluster.unreachable("db-1").leaseFree().state("db-2", ClusterFixture::paused);
+        assertThat(cluster.updated().primary()).isEqualTo("db-3");
+        cluster.state("db-2", state -> ClusterFixture.at(state, 1, POSITION + 1, POSITION + 1));
+        assertThat(cluster.updated().primary()).isEqualTo("db-2");
+    }
+
+    @Test
     void aReplicaBeyondTheMaximumLagIsNotPromoted() {
         cluster.unreachable("db-1").unreachable("db-3").leaseFree();
         cluster.state("db-2", state -> ClusterFixture.at(state, 1, POSITION, POSITION + (1L << 20) + 1));

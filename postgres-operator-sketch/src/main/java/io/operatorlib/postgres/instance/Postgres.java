@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -65,6 +64,9 @@ final class Postgres implements Server {
     /** The major version in what {@code postgres --version} prints. */
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
 
+    /** With {@code log_error_verbosity = verbose}, an error code precedes the message. */
+    private static final Pattern TLS_REFUSED = Pattern.compile("LOG: +(\\w{5}: )?SSL configuration was not reloaded$");
+
     /**
      * A socket that cannot exist. A replica without any address would never ask for more log, and only by that it shows that
      * it has replayed its own.
@@ -80,11 +82,17 @@ final class Postgres implements Server {
     private final Path passwords;
     private final Programs programs;
     private final ParameterFile parameters;
+    private final AlterSystemFile alterSystem;
     private final FencingProxy gate;
+
+    /** The empty history files of a promotion that has not ended. A replica does not start with them. */
+    private final List<Path> reservedTimelines = new ArrayList<>();
+
     private @Nullable Process process;
     private @Nullable Psql psql;
     private String role = Sql.AGENT;
     private boolean roleWorks = true;
+    private boolean replayPaused;
 
     /** A reload only logs a mistake in the TLS settings, but the next start fails. A restart shows that while other instances serve. */
     private volatile boolean tlsRefused;
@@ -115,6 +123,7 @@ final class Postgres implements Server {
         this.passwords = settings.folder().resolve("pgpass");
         this.programs = new Programs(settings.programs(), passwords);
         this.parameters = new ParameterFile(data, settings.folder(), programs);
+        this.alterSystem = new AlterSystemFile(data, programs);
         Files.createDirectories(run);
         deleteLocks(data, run);
         Files.deleteIfExists(passwords);
@@ -252,13 +261,20 @@ final class Postgres implements Server {
                     "the image contains PostgreSQL " + version.group(1) + ", and the data is of PostgreSQL " + written
                             + ": set spec.image to an image with PostgreSQL " + written);
         }
+        if (standby() && process != null && !process.isAlive() && process.exitValue() != 0) {
+            alterSystem.raiseLimits();
+            for (Path history : reservedTimelines) {
+                Files.deleteIfExists(history);
+            }
+        }
+        reservedTimelines.clear();
         closeSession();
         tlsRefused = false;
         process = programs.startServer("postgres -D " + data, scheduler, this::inspectLog, error -> startError = error);
     }
 
     private void inspectLog(String line) {
-        if (line.endsWith("LOG:  SSL configuration was not reloaded")) {
+        if (TLS_REFUSED.matcher(line).find()) {
             tlsRefused = true;
         }
     }
@@ -297,7 +313,7 @@ final class Postgres implements Server {
                         primary_slot_name = '%s'
                         """.formatted(source(upstream), settings.name(), passwords, Sql.slot(settings.name())));
         boolean access = write("pg_hba.conf", ACCESS);
-        boolean reset = !designation.synchronous().isEmpty() && resetSynchronousSettings();
+        boolean reset = !designation.synchronous().isEmpty() && alterSystem.resetSynchronousSettings();
         boolean changed = write("operator.conf", text.toString()) || access || others || reset;
         if (others) {
             tlsRefused = false;
@@ -306,21 +322,6 @@ final class Postgres implements Server {
             programs.run("pg_ctl reload -D " + data);
         }
         return changed;
-    }
-
-    /** Undoes an {@code ALTER SYSTEM} after which commits would not wait for a standby, although a failover relies on that. */
-    private boolean resetSynchronousSettings() throws IOException {
-        Path file = data.resolve("postgresql.auto.conf");
-        var lines = new ArrayList<>(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
-        if (!lines.removeIf(line -> line.startsWith("synchronous_standby_names ")
-                || line.startsWith("synchronous_commit = 'off'")
-                || line.startsWith("synchronous_commit = 'local'"))) {
-            return false;
-        }
-        LOG.warn("undoing ALTER SYSTEM: to let commits go on without a standby, set spec.synchronous to false");
-        Path next = Files.write(settings.folder().resolve("auto.new"), lines, StandardCharsets.ISO_8859_1);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        return true;
     }
 
     private boolean write(String name, String text) throws IOException {
@@ -351,10 +352,11 @@ final class Postgres implements Server {
         for (long taken = 2; taken < epoch; taken++) {
             Path history = data.resolve("pg_wal").resolve(String.format("%08X.history", taken));
             if (!Files.exists(history)) {
-                Files.createFile(history);
+                reservedTimelines.add(Files.createFile(history));
             }
         }
         programs.run("pg_ctl promote -w -D " + data);
+        reservedTimelines.clear();
         // writes the new timeline to the control file soon; no need to wait for it
         programs.start("psql -Xqc checkpoint " + here());
     }
@@ -364,10 +366,16 @@ final class Postgres implements Server {
         return ask(Sql.STATE).filter(answer -> !answer.isEmpty()).map(answer -> {
             startError = "";
             var state = JsonParser.parseString(answer).getAsJsonObject();
+            replayPaused = state.remove("replayPaused").getAsBoolean();
             state.addProperty(
                     "pendingRestart", tlsRefused || state.get("pendingRestart").getAsBoolean());
             return new Gson().fromJson(state, Data.class);
         });
+    }
+
+    @Override
+    public boolean replayPaused() {
+        return replayPaused;
     }
 
     @Override

@@ -21,6 +21,10 @@ final class Reporter {
     /** The reported end of the primary's log, if the primary may have written more than it has told this replica. */
     private static final long UNKNOWN = -1;
 
+    private static final String PAUSED = InstanceState.REPLAY_PAUSED
+            + ", so its clients read old data. A user has paused it, or the primary has a higher limit, such as"
+            + " max_connections. Run SELECT pg_wal_replay_resume() on this replica";
+
     private final Identity identity;
     private final Server server;
     private final Scheduler scheduler;
@@ -63,6 +67,9 @@ final class Reporter {
         boolean chosen = designation != null && designation.primary().equals(identity.name()) && data.recovering();
         boolean refusesClients = now != null && !chosen && !clientError.isEmpty();
         String otherProblem = server.refusal().isEmpty() ? problem : server.refusal();
+        if (now != null && server.replayPaused()) {
+            otherProblem = otherProblem.isEmpty() ? PAUSED : otherProblem + "; " + PAUSED;
+        }
         return new InstanceState(
                 identity.name(),
                 now == null ? roleIfStopped : now.recovering() ? Role.REPLICA : Role.PRIMARY,

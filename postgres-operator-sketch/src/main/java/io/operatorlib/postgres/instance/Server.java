@@ -97,6 +97,11 @@ public interface Server {
     /** The state of PostgreSQL; empty if it does not answer. */
     Optional<Data> look() throws InterruptedException;
 
+    /** Tells whether the last answer to {@link #look} came from a replica that has paused the replay of its log. */
+    default boolean replayPaused() {
+        return false;
+    }
+
     /** Creates the user with which replicas connect, and gives it this pod's password. */
     void admitReplicas() throws InterruptedException;
 

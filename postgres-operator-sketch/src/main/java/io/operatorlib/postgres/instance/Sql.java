@@ -10,8 +10,8 @@ final class Sql {
     private static final String TIMELINE = "('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int";
 
     /**
-     * Returns {@link InstanceState.Data} as JSON. After a start, a replica replays its own log, and then asks for more; only
-     * from then on there is a position that it has received.
+     * Returns {@link InstanceState.Data} and {@code replayPaused} as JSON. After a start, a replica replays its own log, and
+     * then asks for more; only from then on there is a position that it has received.
      */
     static final String STATE = """
             select json_build_object('recovering', r, 'system', (select system_identifier::text from pg_control_system()),
@@ -21,6 +21,7 @@ final class Sql {
               'received', case when not r then pg_current_wal_lsn() - '0/0' when pg_last_wal_receive_lsn() is null then 0
                 else greatest(pg_last_wal_receive_lsn(), coalesce(pg_last_wal_replay_lsn(), '0/0')) - '0/0' end,
               'told', coalesce(latest_end_lsn - '0/0', 0), 'streaming', coalesce(status = 'streaming', false),
+              'replayPaused', case when r then pg_is_wal_replay_paused() else false end,
               'pendingRestart', exists(select from pg_settings where pending_restart),
               'synchronous', current_setting('synchronous_standby_names'))
             from pg_is_in_recovery() r cross join pg_control_checkpoint() left join pg_stat_wal_receiver on true""".formatted(TIMELINE);

@@ -1,6 +1,7 @@
 package io.operatorlib.postgres.sim;
 
 import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.postgres.InstanceState;
 import io.operatorlib.postgres.PostgresCluster;
 import io.operatorlib.postgres.instance.Psql;
 import io.operatorlib.postgres.instance.RealServers;
@@ -49,7 +50,8 @@ final class RealTestbed implements ServerTestbed {
         boolean root = Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
         Path log = folder.resolve("log");
         Path libraries = programs.resolve("../../../x86_64-linux-gnu").normalize();
-        for (String program : List.of("postgres", "initdb", "pg_ctl", "pg_basebackup", "pg_rewind", "psql")) {
+        for (String program :
+                List.of("postgres", "initdb", "pg_ctl", "pg_basebackup", "pg_rewind", "pg_controldata", "psql")) {
             Path wrapper = this.programs.resolve(program);
             String other = "chown -R " + USER + ":" + USER + " " + folder + "/db-* 2>/dev/null\n"
                     + "exec setpriv --reuid=" + USER + " --regid=" + USER + " --clear-groups ";
@@ -94,6 +96,10 @@ final class RealTestbed implements ServerTestbed {
     public boolean reads(String instance, String line) throws Exception {
         return ask(instance, "select count(*) from lines where line = '" + line + "'")
                 .equals(Optional.of("1"));
+    }
+
+    InstanceState report(String instance) throws Exception {
+        return RealServers.report(instance, server(instance), scheduler);
     }
 
     /** The answer to a client's statement; empty if there is none. */

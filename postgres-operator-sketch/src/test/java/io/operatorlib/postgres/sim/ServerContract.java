@@ -72,7 +72,7 @@ abstract class ServerContract {
     }
 
     /** It is started, and streams. */
-    private Server follows(String replica, String primary) throws Exception {
+    final Server follows(String replica, String primary) throws Exception {
         Server server = testbed().server(replica);
         server.configure(told(1, primary), testbed().host(primary));
         if (!server.running()) {
@@ -83,7 +83,7 @@ abstract class ServerContract {
         return server;
     }
 
-    private void promote(String replica, long epoch) throws Exception {
+    final void promote(String replica, long epoch) throws Exception {
         Server server = testbed().server(replica);
         server.configure(told(epoch, replica), "");
         server.epoch(epoch);

@@ -6,4 +6,4 @@ spec:
   instances: 3
   synchronous: true
   storage:
-    size: 1Gi
+    size: 8Gi

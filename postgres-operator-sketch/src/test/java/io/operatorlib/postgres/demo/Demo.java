@@ -1,5 +1,6 @@
 package io.operatorlib.postgres.demo;
 
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -10,7 +11,7 @@ final class Demo {
     static final String NAME = "db";
 
     /** A step takes seconds; a machine with other things to do may take a while longer. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final int WRITES = 50;
 
@@ -174,6 +175,26 @@ final class Demo {
                 throw new IllegalStateException("the parameter is not in force: " + buffers);
             }
         }
+    }
+
+    void pauseReplicas() throws Exception {
+        String primary = admin.primary(NAME);
+        teller.chapter("The primary restarts after ALTER SYSTEM SET max_connections = 200");
+        try (var session = client().connect()) {
+            var unused = Client.answer(session, "alter system set max_connections = 200")
+                    .orElseThrow();
+        }
+        postmaster(primary).destroyForcibly();
+        teller.step("both replicas stream, and neither counts as healthy", PATIENCE, this::summary, () -> {
+            var status = admin.status(NAME);
+            long paused = Json.objects(status, "instances").stream()
+                    .filter(each -> Json.flag(each, "streaming")
+                            && Json.text(each, "problem").contains("replay is paused"))
+                    .count();
+            return paused == 2
+                    && Json.number(0, status, "ready") == 1
+                    && Json.text(status, "phase").equals("ReplicaNotStreaming");
+        });
     }
 
     void freeze(Writer writer) throws Exception {

@@ -33,4 +33,22 @@ class DemoE2E {
             demo.delete();
         });
     }
+
+    @Test
+    void aFailoverToReplicasWhoseReplayIsPausedEndsAndLosesNoWrite() throws Exception {
+        var teller = new Teller(System.out, false);
+        DemoCluster.tell(Machine.needed(), OperatorByName.class, 1, teller, (admin, demo, network) -> {
+            demo.create();
+            demo.pauseReplicas();
+            try (var writer = demo.writer()) {
+                teller.step(
+                        "paused replicas confirm commits",
+                        Demo.PATIENCE,
+                        () -> writer.count() + " writes",
+                        () -> writer.count() > 0);
+                demo.loseData(writer);
+                assertThat(writer.stopAndFindLost()).isEmpty();
+            }
+        });
+    }
 }

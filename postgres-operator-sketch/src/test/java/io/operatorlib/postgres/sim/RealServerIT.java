@@ -155,6 +155,7 @@ class RealServerIT extends ServerContract {
         var second = testbed().server("db-2");
         var third = testbed().server("db-3");
         ask("db-2", "alter system set max_worker_processes = 12");
+        ask("db-3", "alter system set max_worker_processes = 12");
         raiseLimitsAndWrite(first);
         awaitAnswer("db-3", "select pg_is_wal_replay_paused()", "t");
         testbed().kill("db-1");
@@ -176,7 +177,8 @@ class RealServerIT extends ServerContract {
         third.start();
         testbed().await("the first start has failed", () -> !third.running());
         follows("db-3", "db-2");
-        awaitAnswer("db-3", "select line from lines", "after the pause");
+        assertThat(testbed().write("db-2", "after the failover")).isTrue();
+        awaitAnswer("db-3", "select count(*) from lines", "2");
     }
 
     /** Restarts the primary with higher limits, and writes a line that db-2 receives and does not replay. */

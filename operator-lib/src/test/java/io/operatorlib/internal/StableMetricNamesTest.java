@@ -1,0 +1,17 @@
+package io.operatorlib.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.Gauge;
+import org.junit.jupiter.api.Test;
+
+class StableMetricNamesTest {
+    @Test
+    void aColonInTheNameOfAMetricOrALabelBecomesAnUnderscore() {
+        var registry = OperatorProcess.createRegistry();
+
+        Gauge.builder("shop:orders.open", () -> 3).tag("cloud:zone", "eu:1").register(registry);
+
+        assertThat(registry.scrape()).contains("shop_orders_open{cloud_zone=\"eu:1\"} 3.0");
+    }
+}

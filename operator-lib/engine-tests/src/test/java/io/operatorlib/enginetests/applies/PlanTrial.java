@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
@@ -347,6 +348,10 @@ final class PlanTrial {
                 }
                 sort(container, "env");
                 sort(container, "ports");
+                // unlike a direct apply, a plan keeps the stored spelling of an equal amount
+                Json.object(container, "resources", "limits")
+                        .asMap()
+                        .replace("memory", new JsonPrimitive("1073741824"), new JsonPrimitive("1Gi"));
             }
         }
         return copy;

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,9 @@ class ShopMigrationIT {
         crd.create();
         await(
                 "Shops are served",
-                () -> crd.get().getStatus().getConditions().stream()
+                // the API server first stores a CRD with conditions: null
+                () -> Stream.ofNullable(crd.get().getStatus().getConditions())
+                        .flatMap(List::stream)
                         .anyMatch(each -> each.getType().equals("Established")
                                 && each.getStatus().equals("True")));
         user.resources(Shop.class)

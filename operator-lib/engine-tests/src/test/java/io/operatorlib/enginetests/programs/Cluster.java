@@ -76,6 +76,13 @@ final class Cluster {
         return all;
     }
 
+    List<Item> listWarnings() {
+        return send(ApiRequest.of(Method.GET, "/api/v1/events")).orElseThrow().getAsJsonArray("items").asList().stream()
+                .map(event -> new Item("events", "", event.getAsJsonObject()))
+                .filter(event -> event.at("type").equals("Warning"))
+                .toList();
+    }
+
     /** Adds the Jobs that have just succeeded to the runs. The pod of a cleanup is gone before the next look. */
     void noteSuccesses() {
         listAll(now.program.tracksContents() ? List.of("pods", "persistentvolumeclaims") : List.of("pods"));

@@ -70,15 +70,17 @@ class GeneratedProgramsTest {
             // few programs have successive applies by chance
             Program program =
                     Program.seeded(seed).part(Feature.SERVER).part(Feature.MAP).part(Feature.RENAMED);
-            List<String> plain = Trial.simulateEndState(program.with(Trait.NO_SHORTCUTS));
+            boolean twoControllers = program.parts().stream().anyMatch(part -> part.is(Option.SECOND_CONTROLLER));
+            EndState plain = Trial.simulateToEnd(program.with(Trait.NO_SHORTCUTS));
 
             if (!program.history().contains(Move.DELETE)) {
-                assertThat(plain).as(program + REPLAY + seed).isNotEmpty();
+                assertThat(plain.describe()).as(program + REPLAY + seed).isNotEmpty();
             }
             for (Program faster : List.of(program, program.with(Trait.TOGETHER))) {
-                assertThat(Trial.simulateEndState(faster))
+                EndState fast = Trial.simulateToEnd(faster);
+                assertThat(twoControllers ? fast.describeBeside(plain) : fast.describe())
                         .as(faster + REPLAY + seed)
-                        .containsExactlyElementsOf(plain);
+                        .containsExactlyElementsOf(twoControllers ? plain.describeBeside(fast) : plain.describe());
             }
         }
     }

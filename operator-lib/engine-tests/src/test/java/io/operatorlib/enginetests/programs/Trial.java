@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -70,42 +71,26 @@ final class Trial {
         return simulate(program, server, false, any -> {});
     }
 
-    /** The objects of a program after all faults have ended, without what chance decides. */
+    /** The comparison of two releases calls this method by its name. */
     static List<String> simulateEndState(Program program) {
-        var state = new ArrayList<String>();
+        return simulateToEnd(program).describe();
+    }
+
+    static EndState simulateToEnd(Program program) {
+        var state = new AtomicReference<EndState>();
         simulate(
                         program,
                         UnaryOperator.identity(),
                         true,
-                        objects -> objects.stream()
-                                .filter(item -> !item.is("pods"))
-                                .map(Trial::describe)
-                                .forEach(state::add))
+                        trial -> state.set(new EndState(trial.objects, trial.cluster.listWarnings())))
                 .ifPresent(found -> {
                     throw new AssertionError(found.getMessage() + "\n" + program);
                 });
-        return state;
-    }
-
-    private static String describe(Item item) {
-        var conditions = item.conditions("").stream()
-                .map(each -> each.at("type") + "=" + each.at("status") + " " + each.at("reason"))
-                .sorted()
-                .toList();
-        return String.join(
-                " ",
-                item.path(),
-                item.at("metadata.labels"),
-                item.at(item.is("jobs") ? "spec.template.spec" : "spec"),
-                item.is("secrets") ? "" : item.at("data"),
-                conditions.toString());
+        return state.get();
     }
 
     private static Optional<Violation> simulate(
-            Program program,
-            UnaryOperator<KubeApi> server,
-            boolean awaitsRetries,
-            Consumer<List<Item>> beforeDeletion) {
+            Program program, UnaryOperator<KubeApi> server, boolean awaitsRetries, Consumer<Trial> beforeDeletion) {
         try (var sim = Sim.seeded(1)) {
             sim.allowRepeatedEffects();
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
@@ -152,7 +137,7 @@ final class Trial {
     }
 
     /** @param awaitsRetries without it, a retry races with the next move, which decides whether a version's children ever exist */
-    private Optional<Violation> play(boolean awaitsRetries, Consumer<List<Item>> beforeDeletion) {
+    private Optional<Violation> play(boolean awaitsRetries, Consumer<Trial> beforeDeletion) {
         for (String suffix : List.of("a", "b", "routes", "remote")) {
             cluster.create("/api/v1/namespaces", "{'metadata':{'name':'" + now.namespace(suffix) + "'}}");
         }
@@ -179,7 +164,7 @@ final class Trial {
                     settle();
                 }
             }
-            beforeDeletion.accept(objects);
+            beforeDeletion.accept(this);
             cluster.beginMove();
             user.deleteAll();
             return Optional.empty();

@@ -63,7 +63,7 @@
     <kotlin-metadata.version>2.1.21</kotlin-metadata.version>
     <luaj.version>3.0.1</luaj.version>
     <!-- applications bring older ones, so ForbiddenCallsTest refuses the overloads that 1.13 lacks -->
-    <micrometer.version>1.18.1</micrometer.version>
+    <micrometer.version>1.16.7</micrometer.version>
     <msal4j.version>1.23.1</msal4j.version>
     <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>

@@ -160,6 +160,10 @@
                       <shadedPattern>${shaded}.org.HdrHistogram.</shadedPattern>
                     </relocation>
                     <relocation>
+                      <pattern>org.LatencyUtils.</pattern>
+                      <shadedPattern>${shaded}.org.LatencyUtils.</shadedPattern>
+                    </relocation>
+                    <relocation>
                       <pattern>org.antlr.</pattern>
                       <shadedPattern>${shaded}.org.antlr.</shadedPattern>
                     </relocation>

@@ -14,4 +14,15 @@ class StableMetricNamesTest {
 
         assertThat(registry.scrape()).contains("shop_orders_open{cloud_zone=\"eu:1\"} 3.0");
     }
+
+    @Test
+    void twoMetersWithOneNameInPrometheusBothKeepTheirSeries() {
+        var registry = OperatorProcess.createRegistry();
+
+        registry.counter("shop.orders", "zone", "eu").increment();
+        registry.counter("shop_orders", "zone", "us").increment(2);
+
+        assertThat(registry.scrape())
+                .contains("shop_orders_total{zone=\"eu\"} 1.0", "shop_orders_total{zone=\"us\"} 2.0");
+    }
 }

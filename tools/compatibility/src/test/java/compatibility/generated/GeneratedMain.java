@@ -28,6 +28,9 @@ public final class GeneratedMain {
 
     private static final String HISTORY = "history ";
 
+    /** A rotation on request has three parts, so no pair has it, and few seeds do. */
+    private static final String ROTATION = "delete generate remember rollout @supplied-secret";
+
     /** A history takes about as long as this many other programs. */
     private static final int SEEDS_PER_HISTORY = 8;
 
@@ -75,6 +78,7 @@ public final class GeneratedMain {
         int every = Math.max(1, Integer.getInteger("compatibility.programs.every", 1));
         List<String> selected = new ArrayList<>(Installations.NAMES);
         selected.addAll(words.sequences.keySet());
+        selected.addAll(words.listVariants(ROTATION));
         for (int i = 0; i < all.size(); i += every) {
             selected.add(all.get(i));
         }

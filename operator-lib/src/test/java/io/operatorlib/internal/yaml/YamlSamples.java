@@ -1,13 +1,16 @@
 package io.operatorlib.internal.yaml;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Random texts and trees that are hard for YAML. */
 final class YamlSamples {
@@ -39,15 +42,25 @@ final class YamlSamples {
             "[", "]", ",", "*a", "&a", "!", "|", ">", "%", "@", "---", "ü", "😀", "\u0000", "\u007f", "\u0085",
             "\u00a0", "\u2028", "\ufeff", "\uffff");
 
+    private static final int MOST_PARTS = 4;
+
     private YamlSamples() {}
 
     static Random random() {
         return new Random(Long.getLong("operatorlib.seed", 1));
     }
 
-    /** A text that can stand without quotes, and may be a number. */
-    static String unquoted(Random random) {
-        return joined(random, NUMBER_PARTS).replaceAll(":$|^-$", "1").replaceAll("^:", "0");
+    /** Texts that can stand without quotes, and may be numbers: each sequence of their parts, about a quarter of a million. */
+    static List<String> listUnquoted() {
+        return IntStream.rangeClosed(1, MOST_PARTS)
+                .boxed()
+                .flatMap(count -> Lists.cartesianProduct(Collections.nCopies(count, NUMBER_PARTS)).stream())
+                .map(parts -> withoutIndicators(String.join("", parts)))
+                .toList();
+    }
+
+    private static String withoutIndicators(String text) {
+        return text.replaceAll(":$|^-$", "1").replaceAll("^:", "0");
     }
 
     static String text(Random random) {
@@ -57,7 +70,7 @@ final class YamlSamples {
     }
 
     private static String joined(Random random, List<String> parts) {
-        return random.ints(1 + random.nextInt(4), 0, parts.size())
+        return random.ints(1 + random.nextInt(MOST_PARTS), 0, parts.size())
                 .mapToObj(parts::get)
                 .collect(Collectors.joining());
     }

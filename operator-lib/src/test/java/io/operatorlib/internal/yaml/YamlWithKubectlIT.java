@@ -2,7 +2,10 @@ package io.operatorlib.internal.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonStreamParser;
 import io.operatorlib.internal.json.Json;
 import java.nio.file.Files;
@@ -59,15 +62,20 @@ class YamlWithKubectlIT {
         }
     }
 
+    /** go-yaml reads {@code 0b-1} as -1. No version of YAML has such a number, so it stays a text here. */
     @Test
-    void unquotedValuesAreReadAlike() throws Exception {
-        var random = YamlSamples.random();
-        compare(String.join(
-                "",
-                Stream.generate(() -> YamlSamples.unquoted(random))
-                        .limit(SAMPLES)
-                        .map(text -> HEAD + "typed: '" + text + "'\nread: " + text + "\n")
-                        .toList()));
+    void unquotedValuesAreReadAlikeExceptForASignInsideABinaryNumber() throws Exception {
+        for (List<String> texts : Lists.partition(YamlSamples.listUnquoted(), 25_000)) {
+            String document = HEAD + "read:\n- " + String.join("\n- ", texts);
+            JsonArray theirs = kubectl(document).get(0).getAsJsonArray("read");
+            JsonArray ours = YamlReader.KUBECTL.objects(document).get(0).getAsJsonArray("read");
+
+            for (int i = 0; i < texts.size(); i++) {
+                String text = texts.get(i);
+                boolean hasInnerSign = text.replace("_", "").matches("0b[-+][01]+");
+                assertThat(ours.get(i)).as(text).isEqualTo(hasInnerSign ? new JsonPrimitive(text) : theirs.get(i));
+            }
+        }
     }
 
     @Test

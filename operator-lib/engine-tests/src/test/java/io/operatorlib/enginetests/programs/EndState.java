@@ -14,6 +14,12 @@ import java.util.stream.Stream;
  * @param warnings the Warning Events of the whole run
  */
 record EndState(List<Item> objects, List<Item> warnings) {
+    boolean hasFailedPlan() {
+        return objects.stream()
+                .flatMap(item -> item.conditions("Reconciled").stream())
+                .anyMatch(condition -> condition.at("status").equals("False"));
+    }
+
     /** The objects, without what chance decides, such as pods, UIDs and passwords. */
     List<String> describe() {
         return describeWith(item -> Set.of());

@@ -70,19 +70,29 @@ class GeneratedProgramsTest {
             // few programs have successive applies by chance
             Program program =
                     Program.seeded(seed).part(Feature.SERVER).part(Feature.MAP).part(Feature.RENAMED);
-            boolean twoControllers = program.parts().stream().anyMatch(part -> part.is(Option.SECOND_CONTROLLER));
             EndState plain = Trial.simulateToEnd(program.with(Trait.NO_SHORTCUTS));
 
             if (!program.history().contains(Move.DELETE)) {
                 assertThat(plain.describe()).as(program + REPLAY + seed).isNotEmpty();
             }
-            for (Program faster : List.of(program, program.with(Trait.TOGETHER))) {
-                EndState fast = Trial.simulateToEnd(faster);
-                assertThat(twoControllers ? fast.describeBeside(plain) : fast.describe())
-                        .as(faster + REPLAY + seed)
-                        .containsExactlyElementsOf(twoControllers ? plain.describeBeside(fast) : plain.describe());
-            }
+            assertEndsIn(plain, program, seed);
+
+            // together() sorts the applies, so a step that fails for good holds other children back than before
+            Program together = program.with(Trait.TOGETHER);
+            assertEndsIn(
+                    plain.hasFailedPlan() ? Trial.simulateToEnd(together.with(Trait.NO_SHORTCUTS)) : plain,
+                    together,
+                    seed);
         }
+    }
+
+    private static void assertEndsIn(EndState expected, Program program, long seed) {
+        EndState actual = Trial.simulateToEnd(program);
+        boolean twoControllers = program.parts().stream().anyMatch(part -> part.is(Option.SECOND_CONTROLLER));
+
+        assertThat(twoControllers ? actual.describeBeside(expected) : actual.describe())
+                .as(program + REPLAY + seed)
+                .containsExactlyElementsOf(twoControllers ? expected.describeBeside(actual) : expected.describe());
     }
 
     @LargeOnly

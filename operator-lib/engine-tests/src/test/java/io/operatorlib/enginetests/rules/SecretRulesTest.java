@@ -112,6 +112,13 @@ class SecretRulesTest {
 
         assertThat(password()).isEqualTo("mine");
         assertThat(apps.eventReasons()).contains("SecretProtected");
+        assertThat(apps.cluster
+                        .get(V1Secret.class, "a-login")
+                        .orElseThrow()
+                        .getMetadata()
+                        .getAnnotations())
+                .as("the record of a rotation")
+                .isNullOrEmpty();
     }
 
     @Test
@@ -153,7 +160,7 @@ class SecretRulesTest {
     }
 
     @Test
-    void theOldRulesReportARotationOfASuppliedSecretAndRunTheOtherSteps() {
+    void theOldRulesWarnOfARotationOfASuppliedSecretAndRunAllOtherSteps() {
         apps.start(Defaults.V0_2, controller().reconcile(seen -> {
             String request = seen.spec().text();
             var plan = seen.owned(V1Secret.class, "a-login")
@@ -171,14 +178,13 @@ class SecretRulesTest {
 
         apps.declare("a", "leak");
 
-        assertThat(apps.reconciled("a")).startsWith("False SecretProtected");
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(apps.eventReasons()).contains("SecretProtected");
         assertThat(Json.text(apps.get("a"), "metadata", "annotations", "remembered.operatorlib.io/rotation"))
-                .isEqualTo("none");
+                .isEqualTo("leak");
         assertThat(apps.readSecret("a-login", "password")).isEqualTo("by-hand");
         assertThat(apps.has(V1ConfigMap.class, "a-leak") && !apps.has(V1ConfigMap.class, "a-none"))
                 .isTrue();
-        apps.declare("a", "none");
-        assertThat(apps.reconciled("a")).startsWith("True");
     }
 
     @ParameterizedTest

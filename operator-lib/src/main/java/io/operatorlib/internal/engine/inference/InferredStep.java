@@ -50,13 +50,7 @@ final class InferredStep<S, T> implements StepRule {
 
     @Override
     public Result carryOut(String name) throws Exception {
-        if (rules.rotations.recordsRefusal(step)) {
-            return new Result(StepState.SKIPPED, "the Secret was not rotated", Hold.NONE);
-        }
         try {
-            if (!deleting && rules.rotations.isRotation(step) && rules.rotations.refuseIfSupplied(step)) {
-                return reportRefusedRotation(name);
-            }
             if (isAction() && sequence.ownValues.stream().anyMatch(rules::isNewValue)) {
                 sequence.ledger.checkRememberedAction();
             }
@@ -77,17 +71,6 @@ final class InferredStep<S, T> implements StepRule {
             run.fail(name, e); // a child that stays for now keeps no later step from running
             return Result.waiting(String.valueOf(e.getMessage()), Hold.NONE);
         }
-    }
-
-    /** The other steps go on, because the application still works with the user's values. */
-    private Result reportRefusedRotation(String name) throws Exception {
-        run.write(name, step, run.from()); // only warns
-        run.failAlone(
-                Failure.untilChanged(
-                        name,
-                        StepRefusedException.SECRET_PROTECTED,
-                        "a user has supplied the Secret, so it is not rotated: change its values by hand, and withdraw the request"));
-        return new Result(StepState.FAILED, "", Hold.NONE);
     }
 
     /** The rotation of a generated Secret counts as an action, because each repetition would change the values again. */

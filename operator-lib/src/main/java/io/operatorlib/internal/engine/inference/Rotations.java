@@ -6,10 +6,8 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.Snapshot;
-import io.operatorlib.internal.engine.secrets.SuppliedSecrets;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.Remembered;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,7 +26,6 @@ final class Rotations {
     private final Snapshot<?, ?> from;
     private final List<Step> plan;
     private final Predicate<Step> isNewValue;
-    private final List<Step> refusedRequests = new ArrayList<>();
 
     Rotations(
             ObjectWriter objects,
@@ -55,30 +52,6 @@ final class Rotations {
         List<Step> generating =
                 StepForms.active(plan).filter(Step.Generate.class::isInstance).toList();
         return objects.targets().namedBy(generating, from.meta()).toList();
-    }
-
-    /**
-     * Tells whether a rotation is refused, because a user has supplied the Secret and the next values of the plan would record it as done.
-     * A rotation without such values, as one by age, only warns: its user would have no request to withdraw.
-     */
-    boolean refuseIfSupplied(Step deletion) {
-        Step.Target secret = StepTargets.observed(deletion).orElseThrow();
-        boolean supplied = new SuppliedSecrets(objects, objects.writer())
-                .include(attempt, objects.targets().target(secret).orElseThrow(), secret.uid(), from);
-        if (supplied) {
-            StepForms.flatten(plan)
-                    .dropWhile(step -> !step.equals(deletion))
-                    .dropWhile(isNewValue.negate())
-                    .takeWhile(Step.Remember.class::isInstance)
-                    .filter(isNewValue)
-                    .forEach(refusedRequests::add);
-        }
-        return supplied && !refusedRequests.isEmpty();
-    }
-
-    /** Tells whether a step would remember a refused rotation as done. */
-    boolean recordsRefusal(Step step) {
-        return refusedRequests.contains(step);
     }
 
     /** Records a rotation, and tells whether its deletion is still to be done. */

@@ -7,7 +7,6 @@ import io.operatorlib.Step;
 import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepListener;
@@ -248,12 +247,6 @@ public final class PlanRun<S, T> {
 
     boolean polls() {
         return polls;
-    }
-
-    /** Reports a failure that leaves the rest of the plan and its timer in force. */
-    public void failAlone(Failure failure) {
-        log.addFailure(failure);
-        log.markIndependent(log.failures().size() - 1);
     }
 
     /** Reports a failure, after which the plan is retried. */

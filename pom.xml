@@ -62,8 +62,8 @@
     <!-- that of OkHttp's kotlin-stdlib -->
     <kotlin-metadata.version>2.1.21</kotlin-metadata.version>
     <luaj.version>3.0.1</luaj.version>
-    <!-- applications bring older ones, so ForbiddenCallsTest refuses the overloads that 1.13 lacks -->
-    <micrometer.version>1.16.7</micrometer.version>
+    <!-- newer ones export other series (PrometheusNamesTest), and 1.18 has overloads that Spring Boot 3 lacks -->
+    <micrometer.version>1.15.12</micrometer.version>
     <msal4j.version>1.23.1</msal4j.version>
     <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>

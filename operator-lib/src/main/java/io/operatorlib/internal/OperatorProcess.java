@@ -53,7 +53,7 @@ public final class OperatorProcess {
     public static void run(String name, Function<OperatorEnvironment, RunningOperator> operator) {
         var scheduler = new RealScheduler();
         var connecting = connect(scheduler);
-        var registry = createRegistry();
+        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         try (var termination = Termination.watch(PATIENCE)) {
             new JvmMemoryMetrics().bindTo(registry);
             new JvmThreadMetrics().bindTo(registry);
@@ -76,12 +76,6 @@ public final class OperatorProcess {
         } finally {
             registry.close();
         }
-    }
-
-    static PrometheusMeterRegistry createRegistry() {
-        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        registry.config().namingConvention(new StableMetricNames());
-        return registry;
     }
 
     /** Reads the kubeconfig in the background, while metrics and logging start. */

@@ -3,13 +3,16 @@ package io.operatorlib.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.Test;
 
-class StableMetricNamesTest {
+/** Fails if a newer Micrometer would rename or drop the series of a program's own meters. */
+class PrometheusNamesTest {
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
     @Test
     void aColonInTheNameOfAMetricOrALabelBecomesAnUnderscore() {
-        var registry = OperatorProcess.createRegistry();
-
         Gauge.builder("shop:orders.open", () -> 3).tag("cloud:zone", "eu:1").register(registry);
 
         assertThat(registry.scrape()).contains("shop_orders_open{cloud_zone=\"eu:1\"} 3.0");
@@ -17,8 +20,6 @@ class StableMetricNamesTest {
 
     @Test
     void twoMetersWithOneNameInPrometheusBothKeepTheirSeries() {
-        var registry = OperatorProcess.createRegistry();
-
         registry.counter("shop.orders", "zone", "eu").increment();
         registry.counter("shop_orders", "zone", "us").increment(2);
 

@@ -62,6 +62,13 @@ class YamlWithKubectlIT {
         }
     }
 
+    @Test
+    void singleQuotedValuesAreReadAlike() throws Exception {
+        for (List<String> texts : Lists.partition(YamlSamples.listUnquoted(), 25_000)) {
+            compare(HEAD + "read:\n- '" + String.join("'\n- '", texts) + "'");
+        }
+    }
+
     /** go-yaml reads {@code 0b-1} as -1. No version of YAML has such a number, so it stays a text here. */
     @Test
     void unquotedValuesAreReadAlikeExceptForASignInsideABinaryNumber() throws Exception {

@@ -62,7 +62,7 @@
     <!-- that of OkHttp's kotlin-stdlib -->
     <kotlin-metadata.version>2.1.21</kotlin-metadata.version>
     <luaj.version>3.0.1</luaj.version>
-    <!-- newer ones export other series (PrometheusNamesTest), and 1.18 has overloads that Spring Boot 3 lacks -->
+    <!-- newer ones export other series (PrometheusNamesTest), and have overloads that ForbiddenCallsTest refuses -->
     <micrometer.version>1.15.12</micrometer.version>
     <msal4j.version>1.23.1</msal4j.version>
     <netty.version>4.2.21.Final</netty.version>

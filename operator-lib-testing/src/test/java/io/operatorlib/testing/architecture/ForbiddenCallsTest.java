@@ -12,6 +12,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -151,7 +153,13 @@ class ForbiddenCallsTest {
                         .accessField(System.class, "out")
                         .orShould()
                         .accessField(System.class, "err")
-                        .because("a library logs"));
+                        .because("a library logs"),
+                noClasses()
+                        .should()
+                        .callMethod(MeterRegistry.class, "counter", String.class, Tags.class)
+                        .orShould()
+                        .callMethod(MeterRegistry.class, "timer", String.class, Tags.class)
+                        .because("the Micrometer of Spring Boot 3 lacks these overloads: use the meter's builder"));
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import io.operatorlib.internal.InternalApi;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.Advice;
+import io.operatorlib.spi.KubeApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -39,6 +40,11 @@ public record CrdInternals(Crd crd) {
     /** The revision of {@link Crd#acceptNarrowing}; 0 without one. */
     public long acceptedNarrowing() {
         return AcceptedNarrowing.in(crd.manifest());
+    }
+
+    /** Tells whether an operator that converts this CRD also applies it, which takes both the policy and the permission. */
+    public boolean isAppliedBy(KubeApi operator, String fieldManager) {
+        return crd.settings().toHub().isPresent() && new CrdClient(operator, fieldManager).mayWrite(crd);
     }
 
     /** Tells whether the operator converts resources before it changes the storage version. */

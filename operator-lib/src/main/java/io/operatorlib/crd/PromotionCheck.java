@@ -1,6 +1,7 @@
 package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KubeClient;
@@ -58,6 +59,9 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
         var failures = new ArrayList<String>();
         if (live.serves(live.storage())) {
             list(live.storage(), resource -> {
+                if (Codec.isDefaultStatus(resource.get("status"))) {
+                    resource.remove("status"); // the webhook does not convert it either
+                }
                 try {
                     var unused = toHub.apply(resource.toString());
                 } catch (RuntimeException | StackOverflowError | AssertionError e) {

@@ -36,6 +36,7 @@ import org.slf4j.Logger;
 final class ServedVersions {
     private static final Logger LOG = Loggers.get(ServedVersions.class);
 
+    private final KubeApi kube;
     private final KubeClient client;
     private final List<Crd> crds;
     private final List<Conversion<?, ?>> conversions;
@@ -50,6 +51,7 @@ final class ServedVersions {
             String fieldManager,
             BiConsumer<Crd, JsonObject> reader) {
         this.reader = reader;
+        this.kube = kube;
         this.client = new KubeClient(kube);
         this.crds = crds;
         this.conversions = conversions;
@@ -174,9 +176,14 @@ final class ServedVersions {
                         .isPresent());
     }
 
-    /** A new hub gets its columns and its rules only with its own CRD, which the registration may still refuse. */
-    private static boolean awaitsPromotion(Crd crd, CrdManifest live, String version) {
-        return version.equals(crd.kind().version()) && live.revision() < SchemaRevision.of(Json.parse(crd.json()));
+    /**
+     * A new hub gets its columns and its rules only with its own CRD, which the registration may still refuse. If somebody else applies
+     * that CRD, the operator has to work with the installed one meanwhile.
+     */
+    private boolean awaitsPromotion(Crd crd, CrdManifest live, String version) {
+        return version.equals(crd.kind().version())
+                && live.revision() < SchemaRevision.of(Json.parse(crd.json()))
+                && new CrdInternals(crd).isAppliedBy(kube, fieldManager);
     }
 
     private static JsonObject operation(String op, String path, JsonPrimitive value) {

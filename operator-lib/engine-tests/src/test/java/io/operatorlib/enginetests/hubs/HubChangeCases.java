@@ -264,8 +264,12 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
     }
 
     Operator converting(Crd crd) {
+        return converting(Operator.named("notes"), crd);
+    }
+
+    Operator converting(Operator named, Crd crd) {
         Conversion<?, ?> conversion = notes.conversionFor(crd);
-        return operator(crd)
+        return named.crd(crd)
                 .webhookServer(
                         ConversionServer.at(route(conversion), notes.group().replace('.', '-'))
                                 .namespace("default")

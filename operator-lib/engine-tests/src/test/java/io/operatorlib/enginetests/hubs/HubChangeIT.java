@@ -1,12 +1,19 @@
 package io.operatorlib.enginetests.hubs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.Conversion;
+import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
@@ -86,5 +93,56 @@ class HubChangeIT extends HubChangeCases {
 
         upgrade(next);
         upgrade(operator(notes.first()));
+    }
+
+    @Test
+    void anOperatorThatOnlyChecksItsCrdServesItsHubInTheInstalledOne() throws InterruptedException {
+        storeInV1();
+        upgrade(converting(notes.prepared()));
+
+        launch(
+                converting(notes.promoted()).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())),
+                api -> api);
+
+        awaitReconciledIn("v2", "full");
+        assertThat(installed().storage()).isEqualTo("v1");
+    }
+
+    @Test
+    void admissionDoesNotWaitForAPromotionThatTheOperatorMayNotMake() throws InterruptedException {
+        storeInV1();
+        upgrade(converting(notes.added()));
+        await(() -> assertThat(installed().served()).contains("v2"));
+
+        // the name is also that of the webhook configuration, which the other tests must not share
+        launch(
+                converting(Operator.named("frozen-notes"), notes.promoted())
+                        .admission(AdmissionWebhook.of(notes.v2())
+                                .validates(request -> Verdict.allow().deny("spec", "the notes are frozen")))
+                        .controller(Notes.controller(notes.v2())),
+                HubChangeIT::reportCrdsAsReadOnly);
+
+        var size = new AtomicInteger(1);
+        await(() -> assertThatThrownBy(() -> patch("plain", "{spec: {size: " + size.incrementAndGet() + "}}"))
+                .hasMessageContaining("the notes are frozen"));
+        assertThat(installed().storage()).isEqualTo("v1");
+    }
+
+    private static KubeApi reportCrdsAsReadOnly(KubeApi api) {
+        return new KubeApi() {
+            @Override
+            public ApiResponse send(ApiRequest request) {
+                return request.path().endsWith("/selfsubjectaccessreviews")
+                                && request.body().contains("customresourcedefinitions")
+                                && request.body().contains("patch")
+                        ? ApiResponse.of(201, "{\"status\": {\"allowed\": false}}")
+                        : api.send(request);
+            }
+
+            @Override
+            public ApiWatch watch(ApiRequest request) {
+                return api.watch(request);
+            }
+        };
     }
 }

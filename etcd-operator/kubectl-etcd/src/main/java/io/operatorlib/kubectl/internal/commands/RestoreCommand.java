@@ -126,9 +126,7 @@ final class RestoreCommand extends ReplaceDataCommand {
                 : proposeNamed(Store.single(stores));
         refuseRepeat(
                 last,
-                !last.has("spec.to")
-                        && last.has("spec.snapshot")
-                        && last.is("spec.snapshot", proposal.spec().text("snapshot")));
+                !last.has("spec.to") && last.is("spec.snapshot", proposal.spec().text("snapshot")));
         return proposal;
     }
 
@@ -210,43 +208,19 @@ final class RestoreCommand extends ReplaceDataCommand {
         return proposal(store.backup().name(), snapshot, snapshot, time);
     }
 
-    /** The operator does not question a named snapshot, so the plugin names only one that the operator's program has chosen. */
     private Proposal proposeNewest(Store.Listing listing, Doc cluster) {
-        var first = listing.choices().stream()
-                .findFirst()
-                .orElseThrow(() -> new Failure("there is no snapshot of " + cluster.name()));
-        var newest = first.at("newest");
-        String holder = Text.or(backup, newest.text("backup"));
         // scripts of 0.2.0 restore the newest snapshot this way, so it is not refused
         terminal.tell(
                 listing.laterChanges()
                         ? "warning: the store has changes of a continuous backup, which this restore leaves out."
                                 + " To restore them too, add --to latest, or --to with a time or a revision."
                         : "warning: without --to or --snapshot, this restores the newest snapshot.");
-        if (first.has("choice.reason")) {
-            throw new Failure(
-                    first.text("choice.message") + ". The option --snapshot sets that field. Nothing was changed.");
-        }
-        if (listing.choices().stream().anyMatch(other -> other.number("newest.revision") > newest.number("revision"))) {
-            throw new Failure(
-                    "another store has a snapshot with a higher revision than the newest. Name a store with --backup. The newest are:\n"
-                            + String.join(
-                                    "\n",
-                                    Store.tabulate(
-                                            listing.choices().stream()
-                                                    .map(any -> any.at("newest"))
-                                                    .toList(),
-                                            host.now())));
-        }
-        var proposal =
-                proposal(holder, newest.text("name"), Store.describe(newest, host.now()), newest.text("takenAt"));
-        // the program of an earlier release has not judged the snapshot, so the operator must
-        return first.has("choice") || listing.laterChanges()
-                ? proposal
-                : new Proposal(
-                        Doc.NONE.with("backup", holder).with("snapshotOf", cluster.name()),
-                        proposal.source(),
-                        proposal.loses());
+        var newest = new NewestSnapshot(listing, cluster).require(host.now());
+        return proposal(
+                Text.or(backup, newest.text("backup")),
+                newest.text("name"),
+                Store.describe(newest, host.now()),
+                newest.text("takenAt"));
     }
 
     private static Proposal proposal(String backup, String name, String description, String time) {

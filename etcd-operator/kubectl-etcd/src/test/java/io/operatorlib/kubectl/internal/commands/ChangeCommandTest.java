@@ -196,12 +196,48 @@ class ChangeCommandTest {
     }
 
     @Test
-    void theOperatorChoosesIfTheListingIsOfAnEarlierRelease() {
-        host.log = Doc.NONE.with("snapshots", List.of(FakeHost.snapshot())).toString();
+    void theNewestSnapshotInTheListingOfAnEarlierReleaseIsNamedUnlessItIsDoubtful() {
+        var newest = FakeHost.snapshot();
+        var older = newest.with("takenAt", "2029-12-01T00:00:00Z").with("key", "older.db");
 
-        assertThat(host.expect(0, "restore db --dry-run"))
-                .contains("backup: nightly", "snapshotOf: db")
-                .doesNotContain("snapshot: ");
+        listWithoutChoice(newest, older);
+        assertThat(host.expect(0, "restore db --dry-run")).contains("snapshot: " + FakeHost.SNAPSHOT);
+        listWithoutChoice(newest.with("verified", false), older);
+        assertThat(host.expect(1, "restore db -y")).contains("not verified", "older.db");
+        listWithoutChoice(newest, older.with("revision", 8));
+        assertThat(host.expect(1, "restore db -y")).contains("higher revision");
+        listWithoutChoice(newest, older.with("clusterId", "ff"));
+        assertThat(host.expect(1, "restore db -y")).contains("different etcd clusters");
+        assertThat(host.keys("etcdrestores")).isEmpty();
+    }
+
+    private void listWithoutChoice(Doc... snapshots) {
+        host.log = Doc.NONE
+                .with("snapshots", List.of(snapshots))
+                .with("laterChanges", true)
+                .toString();
+    }
+
+    @Test
+    void theOnlySnapshotIsNotRestoredUnnamedIfItIsNotVerified() {
+        host.store(FakeHost.snapshot().with("verified", false));
+
+        assertThat(host.expect(1, "restore db -y")).contains("not verified", "--snapshot");
+        assertThat(host.keys("etcdrestores")).isEmpty();
+    }
+
+    @Test
+    void theNewerSnapshotOfAForeignClusterInASecondStoreIsNotChosen() {
+        host.add("etcdbackups/offsite", "{spec: {cluster: db, store: {path: c}, schedule: {keep: 1}}}");
+        host.add(
+                "cronjobs/offsite-backup",
+                host.get("cronjobs/nightly-backup").toString().replace("nightly", "offsite"));
+        var foreign =
+                FakeHost.snapshot().with("clusterId", "ff").with("revision", 9).with("takenAt", "2030-12-24T03:00:00Z");
+        host.aroundCall = () -> host.store(host.created.size() < 2 ? FakeHost.snapshot() : foreign);
+
+        assertThat(host.expect(1, "restore db -y")).contains("different etcd clusters", "offsite");
+        assertThat(host.keys("etcdrestores")).isEmpty();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.Optional;
  * <p>The operator's program judges the snapshots of one store. Nobody has judged those of several stores together, nor those that the
  * program of 0.3.0 or earlier has listed. Of such snapshots, the newest is accepted only in the plain case.
  */
-record NewestSnapshot(Store.Listing listing, Doc cluster) {
+record NewestSnapshot(Store.Listing listing, boolean severalStores, Doc cluster) {
     private static final int MOST_CANDIDATES = 15;
 
     /** @throws Failure if there is none, or if the user may mean another one */
@@ -25,11 +25,11 @@ record NewestSnapshot(Store.Listing listing, Doc cluster) {
                     first.text("choice.message") + ". The option --snapshot sets that field. Nothing was changed.");
         }
         var newest = first.at("newest");
-        var doubt = findDoubt(newest, first.has("choice") && listing.choices().size() == 1);
+        var doubt = findDoubt(newest, first.has("choice") && !severalStores);
         if (doubt.isPresent()) {
             var candidates = listing.snapshots().stream().limit(MOST_CANDIDATES).toList();
             throw new Failure(doubt.get() + ". Name one with --snapshot"
-                    + (listing.choices().size() > 1 ? ", and its store with --backup" : "") + ". The newest are:\n"
+                    + (severalStores ? ", and its store with --backup" : "") + ". The newest are:\n"
                     + String.join("\n", Store.tabulate(candidates, now)));
         }
         return newest;

@@ -121,9 +121,8 @@ final class RestoreCommand extends ReplaceDataCommand {
             refuseRepeat(last, !to.has("latest") && agreesWith(last.at("spec"), cluster));
             return proposeTarget(kubectl, cluster, stores);
         }
-        var proposal = snapshot.isEmpty()
-                ? proposeNewest(Store.list(kubectl, cluster, stores, identify(cluster)), cluster)
-                : proposeNamed(Store.single(stores));
+        var proposal =
+                snapshot.isEmpty() ? proposeNewest(kubectl, cluster, stores) : proposeNamed(Store.single(stores));
         refuseRepeat(
                 last,
                 !last.has("spec.to") && last.is("spec.snapshot", proposal.spec().text("snapshot")));
@@ -208,14 +207,15 @@ final class RestoreCommand extends ReplaceDataCommand {
         return proposal(store.backup().name(), snapshot, snapshot, time);
     }
 
-    private Proposal proposeNewest(Store.Listing listing, Doc cluster) {
+    private Proposal proposeNewest(Kubectl kubectl, Doc cluster, List<Store> stores) {
+        var listing = Store.list(kubectl, cluster, stores, identify(cluster));
         // scripts of 0.2.0 restore the newest snapshot this way, so it is not refused
         terminal.tell(
                 listing.laterChanges()
                         ? "warning: the store has changes of a continuous backup, which this restore leaves out."
                                 + " To restore them too, add --to latest, or --to with a time or a revision."
                         : "warning: without --to or --snapshot, this restores the newest snapshot.");
-        var newest = new NewestSnapshot(listing, cluster).require(host.now());
+        var newest = new NewestSnapshot(listing, stores.size() > 1, cluster).require(host.now());
         return proposal(
                 Text.or(backup, newest.text("backup")),
                 newest.text("name"),

@@ -226,15 +226,29 @@ class ChangeCommandTest {
         assertThat(host.keys("etcdrestores")).isEmpty();
     }
 
-    @Test
-    void theNewerSnapshotOfAForeignClusterInASecondStoreIsNotChosen() {
+    private void addSecondStore(Doc listing) {
         host.add("etcdbackups/offsite", "{spec: {cluster: db, store: {path: c}, schedule: {keep: 1}}}");
         host.add(
                 "cronjobs/offsite-backup",
                 host.get("cronjobs/nightly-backup").toString().replace("nightly", "offsite"));
+        String first = host.log;
+        host.aroundCall = () -> host.log = host.created.size() < 2 ? first : listing.toString();
+    }
+
+    @Test
+    void aSecondStoreWhoseSnapshotsCannotBeReadIsNotPassedOver() {
+        addSecondStore(Doc.parse("{snapshots: [], warning: 'a manifest is damaged'}"));
+
+        assertThat(host.expect(1, "restore db -y"))
+                .contains("not all snapshots can be read", "its store with --backup");
+        assertThat(host.keys("etcdrestores")).isEmpty();
+    }
+
+    @Test
+    void theNewerSnapshotOfAForeignClusterInASecondStoreIsNotChosen() {
         var foreign =
                 FakeHost.snapshot().with("clusterId", "ff").with("revision", 9).with("takenAt", "2030-12-24T03:00:00Z");
-        host.aroundCall = () -> host.store(host.created.size() < 2 ? FakeHost.snapshot() : foreign);
+        addSecondStore(Doc.NONE.with("choice.revision", 9).with("snapshots", List.of(foreign)));
 
         assertThat(host.expect(1, "restore db -y")).contains("different etcd clusters", "offsite");
         assertThat(host.keys("etcdrestores")).isEmpty();

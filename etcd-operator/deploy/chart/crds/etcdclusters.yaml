@@ -879,7 +879,7 @@ spec:
                     maxLength: 253
                   optional:
                     type: boolean
-                    description: "Whether to start empty if the store is readable and has no snapshot of the cluster. Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be combined with snapshot, file, to.time or to.revision. Default: false."
+                    description: "Whether to start empty if the store is readable and has no snapshot or change of the cluster. Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be combined with snapshot, file, to.time or to.revision. Default: false."
                   pod:
                     type: object
                     properties:

@@ -48,7 +48,7 @@ public record RestoreSource(
         @Nullable
         String serviceAccountName,
 
-        @Description("Whether to start empty if the store is readable and has no snapshot of the cluster."
+        @Description("Whether to start empty if the store is readable and has no snapshot or change of the cluster."
                 + " Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be"
                 + " combined with snapshot, file, to.time or to.revision. Default: false.")
         @Nullable

@@ -47,7 +47,8 @@ class PasswordClientsE2E {
         user.awaitHealth(admin, "db", 3);
         String revision =
                 Json.at(Json.parse(user.run("backup db -o json")), "revision").toString();
-        var unsigned = user.start("restore db --yes --to latest").expect(0);
+        var unsigned =
+                user.start("restore db --yes --to latest --show-revision").expect(0);
         assertThat(unsigned.err()).containsIgnoringWhitespaces("revision " + revision + ", from the snapshot");
         assertThat(unsigned.out()).contains("writes after revision " + revision, "restart the clients", "shop, root");
 

@@ -45,6 +45,11 @@ final class RestoreCommand extends ReplaceDataCommand {
             description = "With --to: restore although a member's hash contradicts the changes.")
     boolean acceptUnproven;
 
+    @Option(
+            names = "--show-revision",
+            description = "With --to: first read the store in a Job, and show the revision that you will get.")
+    boolean showRevision;
+
     @Option(names = "--again", description = "Restore although the last restore did the same.")
     boolean again;
 
@@ -108,6 +113,9 @@ final class RestoreCommand extends ReplaceDataCommand {
 
     @Override
     Proposal propose(Kubectl kubectl, Doc cluster, List<Doc> done) {
+        if (showRevision && !to.exists()) {
+            throw new Failure("--show-revision needs a target, such as --to latest. Nothing was changed.");
+        }
         var last = done.stream().findFirst().filter(any -> !isLost(cluster)).orElse(Doc.NONE);
         refuseRepeat(
                 last,
@@ -193,9 +201,10 @@ final class RestoreCommand extends ReplaceDataCommand {
         String after = continuous.isEmpty()
                 ? "the newest state in the store, which no continuous backup keeps up to date"
                 : "the last upload";
+        String revision = showRevision ? preview(kubectl, cluster, store.through(name)) : "";
         return new Proposal(
                 snapshot.isEmpty() ? spec : spec.with("snapshot", snapshot),
-                describeTarget(to) + " in the store of " + name + preview(kubectl, cluster, store.through(name)),
+                describeTarget(to) + " in the store of " + name + revision,
                 "all writes after " + (to.has("latest") ? after : describeTarget(to))
                         + ", also those during the restore");
     }

@@ -176,9 +176,11 @@ class ChangeCommandTest {
                 .toString();
 
         assertThat(host.expect(1, "restore db -y")).contains("its words", "--snapshot");
-        assertThat(host.expect(1, "restore db -y --to latest")).contains("its words", "Nothing was changed");
+        assertThat(host.expect(1, "restore db -y --to latest --show-revision"))
+                .contains("its words", "Nothing was changed");
         assertThat(host.keys("etcdrestores")).isEmpty();
-        assertThat(host.expect(0, "restore db --dry-run --to latest")).contains("would be refused");
+        assertThat(host.expect(0, "restore db --dry-run --to latest --show-revision"))
+                .contains("would be refused");
     }
 
     @Test
@@ -256,7 +258,7 @@ class ChangeCommandTest {
 
     @Test
     void aTargetIsPreviewedWithTheOptionsOfTheRestoreButNeedsNoPreview() {
-        assertThat(host.expect(0, "restore db --dry-run --to latest"))
+        assertThat(host.expect(0, "restore db --dry-run --to latest --show-revision"))
                 .containsIgnoringWhitespaces("revision 7, from the snapshot " + FakeHost.SNAPSHOT);
         assertThat(host.created
                         .get(0)
@@ -266,7 +268,24 @@ class ChangeCommandTest {
                 .contains("--to=latest", "--owner=shop/nightly", "--own=db,12e4", "--no-fallback");
 
         host.forbidden = "create jobs";
-        assertThat(host.expect(0, "restore db --dry-run --to latest")).contains("no preview", "latest: true");
+        assertThat(host.expect(0, "restore db --dry-run --to latest --show-revision"))
+                .contains("no preview", "latest: true");
+    }
+
+    @Test
+    void aTargetStartsNoJobUnlessItsRevisionIsAskedFor() {
+        assertThat(host.expect(0, "restore db --dry-run --to latest")).contains("latest: true");
+        assertThat(host.created).isEmpty();
+
+        answerRestores("Restored");
+        host.expect(0, "restore db -y --to latest");
+        assertThat(host.created).extracting(any -> any.text("kind")).containsExactly("EtcdRestore");
+    }
+
+    @Test
+    void showingTheRevisionNeedsATarget() {
+        assertThat(host.expect(1, "restore db -y --show-revision")).contains("--to latest");
+        assertThat(host.created).isEmpty();
     }
 
     @Test

@@ -242,6 +242,10 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed
      */
     public ChaosReport freshStarts(ChaosScenario<?> scenario) {
+        return playFreshStarts(scenario).report();
+    }
+
+    CheckResult playFreshStarts(ChaosScenario<?> scenario) {
         var check = new Check<>(scenario + FRESH_STARTS, scenario, List.of(Timing.BEFORE_START));
         return playEach(check, () -> EditSchedules.sequences(scenario));
     }
@@ -253,6 +257,10 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed
      */
     public ChaosReport overtakingEdits(ChaosScenario<?> scenario) {
+        return playOvertakingEdits(scenario).report();
+    }
+
+    CheckResult playOvertakingEdits(ChaosScenario<?> scenario) {
         var check = new Check<>(scenario + OVERTAKING_EDITS, scenario, List.of(Timing.SETTLED));
         return playEach(check, () -> EditSchedules.overtaking(scenario));
     }
@@ -273,7 +281,7 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed; it describes the first failure beside each neighbour
      */
     public ChaosReport neighbours(ChaosScenario<?> scenario) {
-        return trials(scenario, TrialSet.ofNeighbours()).play();
+        return trials(scenario, TrialSet.ofNeighbours()).play().report();
     }
 
     /**
@@ -290,14 +298,14 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed; it describes the first failure of each action
      */
     public ChaosReport userActions(ChaosScenario<?> scenario) {
-        return trials(scenario, TrialSet.ofUserActions()).play();
+        return trials(scenario, TrialSet.ofUserActions()).play().report();
     }
 
     <W> TrialRuns<W> trials(ChaosScenario<W> scenario, TrialSet set) {
         return new TrialRuns<>(scenario, set, settings.every(), settings.folder());
     }
 
-    ChaosReport playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
+    CheckResult playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
         var all = replayedSeed(check.name())
                 .flatMap(seed -> storedSchedule(check.scenario()))
                 .map(List::of)
@@ -317,6 +325,10 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed; for the lowest failed seed
      */
     public ChaosReport play(ChaosScenario<?> scenario) {
+        return playRandomFaults(scenario).report();
+    }
+
+    CheckResult playRandomFaults(ChaosScenario<?> scenario) {
         // edits can overtake each other in CONVERGED runs, too, so these are no reference for overtaking edits
         var timings = new ArrayList<>(
                 settings.overtakingEdits() ? List.of(Timing.SETTLED) : List.of(Timing.CONVERGED, Timing.SETTLED));
@@ -344,7 +356,7 @@ public final class Chaos {
 
     private record Run(long seed, Schedule schedule) {}
 
-    private ChaosReport playAll(Check<?> check, List<Run> runs) {
+    private CheckResult playAll(Check<?> check, List<Run> runs) {
         var scheduler = new RealScheduler();
         long began = scheduler.nanoTime();
         var played = new ConcurrentSkipListMap<Integer, Played>();
@@ -444,14 +456,13 @@ public final class Chaos {
         return settings.overtakingEdits() ? drawn.overtaking(scenario.editNames()) : drawn;
     }
 
-    private static ChaosReport report(Check<?> check, List<Played> all, Duration realTime) {
+    private static CheckResult report(Check<?> check, List<Played> all, Duration realTime) {
         var scenario = check.scenario();
-        var notChecked = new ArrayList<>(Check.notChecked(scenario));
+        var limits = new ArrayList<String>();
         long uncompared =
                 all.stream().filter(one -> !check.compares(one.schedule())).count();
         if (uncompared > 0) {
-            notChecked.add(
-                    0,
+            limits.add(
                     "the final state of " + uncompared + " of " + all.size() + " runs, which have destructive steps");
         }
         Map<String, Integer> times = new TreeMap<>();
@@ -465,15 +476,16 @@ public final class Chaos {
                     .steps()
                     .forEach(step -> times.merge(step.name(), 1, Integer::sum));
         }
-        return new ChaosReport(
+        var report = new ChaosReport(
                 scenario.name(),
                 all.size(),
                 times,
-                coverage.table(scenario.faults()) + ChaosReport.formatNotChecked(notChecked),
+                coverage.table(scenario.faults()) + ChaosReport.formatNotChecked(limits, scenario),
                 coverage.missing(scenario.faults()),
                 simulated.stream().min(Comparator.naturalOrder()).orElse(Duration.ZERO),
                 simulated.stream().reduce(Duration.ZERO, Duration::plus),
                 realTime);
+        return new CheckResult(report, limits);
     }
 
     private static void join(Scheduler.Task worker) {

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.chaos;
 
+import com.google.common.collect.Iterables;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,14 +54,9 @@ public record ChaosReport(
         return workload;
     }
 
-    /** The subjects in the last line of the table. */
-    String notChecked() {
-        return table.substring(table.lastIndexOf(NOT_CHECKED) + NOT_CHECKED.length());
-    }
-
     /** The last line of a table. */
-    static String formatNotChecked(Collection<String> subjects) {
-        return "\n" + NOT_CHECKED + String.join("; ", subjects);
+    static String formatNotChecked(List<String> limits, ChaosScenario<?> scenario) {
+        return "\n" + NOT_CHECKED + String.join("; ", Iterables.concat(limits, Check.notChecked(scenario)));
     }
 
     /** A summary in one line: seeds, simulated hours, seconds, planned and injected faults, and what was not checked. */

@@ -3,17 +3,17 @@ package io.operatorlib.testing.chaos;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
-import io.operatorlib.testing.internal.neighbours.ChangedVariables;
+import io.operatorlib.testing.internal.checks.ExternalDrift;
+import io.operatorlib.testing.internal.checks.ExternalNames;
+import io.operatorlib.testing.internal.checks.Outages;
+import io.operatorlib.testing.internal.checks.PartialCleanup;
+import io.operatorlib.testing.internal.checks.References;
+import io.operatorlib.testing.internal.checks.SpecEdits;
+import io.operatorlib.testing.internal.checks.Wiring;
 import io.operatorlib.testing.internal.neighbours.Deletions;
-import io.operatorlib.testing.internal.neighbours.ExternalDrift;
-import io.operatorlib.testing.internal.neighbours.ExternalNames;
-import io.operatorlib.testing.internal.neighbours.Outages;
-import io.operatorlib.testing.internal.neighbours.PartialCleanup;
-import io.operatorlib.testing.internal.neighbours.References;
-import io.operatorlib.testing.internal.neighbours.SpecEdits;
-import io.operatorlib.testing.internal.neighbours.Survey;
-import io.operatorlib.testing.internal.neighbours.Trial;
-import io.operatorlib.testing.internal.neighbours.Wiring;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.users.ChangedVariables;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,7 +77,7 @@ final class CheckSuite<W> {
                 edits == 0
                         ? new Omitted("it needs an edit")
                         : life.canStartFresh()
-                                ? report(() -> chaos.freshStarts(scenario))
+                                ? report(() -> chaos.playFreshStarts(scenario))
                                 : new Omitted(NO_FRESH_START);
             case EDITED_REFERENCES -> prepareReferenceEdits();
             case EARLY_DELETIONS -> prepareTrials(name, Deletions::early, "no resource has a finalizer");
@@ -102,8 +102,8 @@ final class CheckSuite<W> {
             case CRASH_POINTS -> new Applies(() -> summarize(chaos.crashPoints(scenario)));
             case MISSED_EVENTS -> new Applies(() -> summarize(chaos.missedEvents(scenario)));
             case OVERTAKING_EDITS ->
-                edits < 2 ? new Omitted("it needs two edits") : report(() -> chaos.overtakingEdits(scenario));
-            case RANDOM_FAULTS -> report(() -> chaos.play(scenario));
+                edits < 2 ? new Omitted("it needs two edits") : report(() -> chaos.playOvertakingEdits(scenario));
+            case RANDOM_FAULTS -> report(() -> chaos.playRandomFaults(scenario));
         };
     }
 
@@ -133,16 +133,13 @@ final class CheckSuite<W> {
                 : report(() -> chaos.trials(scenario, TrialSet.of(name, trials)).play());
     }
 
-    private Prepared report(Supplier<ChaosReport> check) {
+    private Prepared report(Supplier<CheckResult> check) {
         return new Applies(() -> {
-            ChaosReport report = check.get();
+            CheckResult result = check.get();
+            ChaosReport report = result.report();
             Assumptions.assumeTrue(
                     report.seeds() > 0, () -> "not proven, because no run took place: " + report.missing());
-            // the limits of all checks would fill each line of the log
-            String limits = report.notChecked()
-                    .replace(String.join("; ", Check.notChecked(scenario)), "")
-                    .replaceFirst("; $", "");
-            return report.seeds() + " runs" + (limits.isEmpty() ? "" : "; not checked: " + limits);
+            return result.summarize();
         });
     }
 

@@ -7,7 +7,7 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
-import io.operatorlib.testing.internal.neighbours.ExternalView;
+import io.operatorlib.testing.internal.checks.ExternalView;
 import io.operatorlib.testing.internal.state.ObjectId;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,9 +3,9 @@ package io.operatorlib.testing.chaos;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.internal.neighbours.Dependencies;
-import io.operatorlib.testing.internal.neighbours.SimilarValues;
-import io.operatorlib.testing.internal.neighbours.Survey;
+import io.operatorlib.testing.internal.trials.Dependencies;
+import io.operatorlib.testing.internal.trials.SimilarValues;
+import io.operatorlib.testing.internal.trials.Survey;
 import java.util.ArrayList;
 import java.util.List;
 

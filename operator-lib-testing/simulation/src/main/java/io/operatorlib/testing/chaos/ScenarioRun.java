@@ -11,7 +11,7 @@ import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.checks.ExposureCheck;
 import io.operatorlib.testing.internal.checks.SettingsHistory;
-import io.operatorlib.testing.internal.neighbours.ScenarioSteps;
+import io.operatorlib.testing.internal.trials.ScenarioSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,11 +7,11 @@ import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.OperatorErrors;
 import io.operatorlib.testing.internal.ReplayCommand;
-import io.operatorlib.testing.internal.neighbours.ScenarioSteps;
-import io.operatorlib.testing.internal.neighbours.Stage;
-import io.operatorlib.testing.internal.neighbours.Survey;
-import io.operatorlib.testing.internal.neighbours.Trial;
 import io.operatorlib.testing.internal.state.State;
+import io.operatorlib.testing.internal.trials.ScenarioSteps;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,13 +72,13 @@ final class TrialRuns<W> {
         this.folder = folder;
     }
 
-    ChaosReport play() {
-        ChaosReport sample = playSample(every);
+    CheckResult play() {
+        CheckResult sample = playSample(every);
         // a sample can have only trials that turn out to be impossible
-        return sample.seeds() == 0 && every > 1 && scenario.wholeLife().isPresent() ? playSample(1) : sample;
+        return sample.report().seeds() == 0 && every > 1 && scenario.wholeLife().isPresent() ? playSample(1) : sample;
     }
 
-    private ChaosReport playSample(int stride) {
+    private CheckResult playSample(int stride) {
         var clock = new RealScheduler();
         long began = clock.nanoTime();
         var missing = new ArrayList<String>();
@@ -118,19 +118,20 @@ final class TrialRuns<W> {
         var simulated = results.values().stream()
                 .map(result -> result.run().simulated())
                 .toList();
-        return new ChaosReport(
+        List<String> limits = listLimits(results.values(), missing, times.keySet(), stride);
+        var report = new ChaosReport(
                 scenario.name(),
                 injected,
                 times,
-                String.join("\n", rows)
-                        + ChaosReport.formatNotChecked(notChecked(results.values(), missing, times.keySet(), stride)),
+                String.join("\n", rows) + ChaosReport.formatNotChecked(limits, scenario),
                 missing,
                 simulated.stream().min(Comparator.naturalOrder()).orElse(Duration.ZERO),
                 simulated.stream().reduce(Duration.ZERO, Duration::plus),
                 Duration.ofNanos(clock.nanoTime() - began));
+        return new CheckResult(report, limits);
     }
 
-    private Set<String> notChecked(Collection<Result> results, List<String> missing, Set<String> played, int stride) {
+    private List<String> listLimits(Collection<Result> results, List<String> missing, Set<String> played, int stride) {
         var subjects = new LinkedHashSet<String>();
         results.forEach(result -> subjects.addAll(result.notChecked()));
         long reported =
@@ -150,8 +151,7 @@ final class TrialRuns<W> {
         if (stride > 1) {
             subjects.add("the runs outside the sample of 1 in " + stride);
         }
-        subjects.addAll(Check.notChecked(scenario));
-        return subjects;
+        return List.copyOf(subjects);
     }
 
     Survey survey() {

@@ -2,7 +2,7 @@ package io.operatorlib.testing.chaos;
 
 import com.google.common.collect.Sets;
 import io.operatorlib.testing.internal.MutedLogs;
-import io.operatorlib.testing.internal.neighbours.Survey;
+import io.operatorlib.testing.internal.trials.Survey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

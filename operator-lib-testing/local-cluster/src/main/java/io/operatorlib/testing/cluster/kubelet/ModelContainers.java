@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster.kubelet;
 
 import io.operatorlib.spi.Scheduler;
-import io.operatorlib.testing.internal.neighbours.Marks;
+import io.operatorlib.testing.internal.trials.Marks;
 import java.io.File;
 import java.time.Duration;
 import java.time.Instant;

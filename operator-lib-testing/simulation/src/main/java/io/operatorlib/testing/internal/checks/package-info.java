@@ -1,4 +1,4 @@
-/** What watches the Secrets, ConfigMaps and pods during a run of a chaos test. */
+/** The trials that only {@code Checks} has, and the checks of Secrets, ConfigMaps and pods in every run. */
 @NullMarked
 package io.operatorlib.testing.internal.checks;
 

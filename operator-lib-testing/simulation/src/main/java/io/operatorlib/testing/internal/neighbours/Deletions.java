@@ -6,6 +6,12 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.SimCallers;
+import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +74,7 @@ public final class Deletions {
         }
         stage.sim.eventually(
                 stage.scenario.convergence(), "the operator has effect " + effect, () -> journal.size() >= awaited);
-        List<ObjectId> resources =
+        List<ObjectKey> resources =
                 List.copyOf(survey.phases().get(0).resources().keySet());
         stage.beginDeletion(resources, "Background");
         // an expectation such as "the last backup exists" need not hold for a resource that has never worked
@@ -81,7 +87,7 @@ public final class Deletions {
     /** Each resource is deleted and created again: once with its children orphaned, and once with them collected. */
     public static List<Trial> recreated(Survey survey) {
         var trials = new ArrayList<Trial>();
-        for (ObjectId id : survey.resources()) {
+        for (ObjectKey id : survey.resources()) {
             trials.add(new Trial(
                     id + " is deleted with the policy Orphan, and created again", stage -> orphan(stage, id)));
             trials.add(new Trial(id + " is deleted, and created again at once", stage -> replace(stage, id)));
@@ -89,14 +95,14 @@ public final class Deletions {
         return trials;
     }
 
-    private static JsonObject setUp(Stage stage, ObjectId id) {
+    private static JsonObject setUp(Stage stage, ObjectKey id) {
         stage.setUp();
         stage.requireInjected(stage.history.get(id).isPresent());
         stage.leaveScenario();
         return stage.history.get(id).orElseThrow();
     }
 
-    private static void replace(Stage stage, ObjectId id) {
+    private static void replace(Stage stage, ObjectKey id) {
         JsonObject manifest = setUp(stage, id);
         var usual = stage.history.conditions(id);
         Phase before = Phase.of(stage);
@@ -110,10 +116,10 @@ public final class Deletions {
         }
     }
 
-    private static void orphan(Stage stage, ObjectId id) {
+    private static void orphan(Stage stage, ObjectKey id) {
         JsonObject manifest = setUp(stage, id);
         var usual = stage.history.conditions(id);
-        List<ObjectId> before = stage.history.children();
+        List<ObjectKey> before = stage.history.children();
         var orphans = before.stream()
                 .map(child -> stage.history.get(child).orElseThrow())
                 .filter(child -> History.owners(child).anyMatch(Json.uid(manifest)::equals))
@@ -129,7 +135,7 @@ public final class Deletions {
         stage.sim.pass(Stage.STARTUP);
         recreate(stage, id, manifest, usual);
         for (String resource :
-                before.stream().map(ObjectId::resource).distinct().toList()) {
+                before.stream().map(ObjectKey::resource).distinct().toList()) {
             var then = listComparedNames(stage, before, resource);
             var now = listComparedNames(stage, stage.history.children(), resource);
             stage.require(
@@ -139,10 +145,10 @@ public final class Deletions {
         }
     }
 
-    private static List<String> listComparedNames(Stage stage, List<ObjectId> children, String resource) {
+    private static List<String> listComparedNames(Stage stage, List<ObjectKey> children, String resource) {
         return children.stream()
                 .filter(id -> id.resource().equals(resource) && !stage.scenario.ignoresObject(resource, id.name()))
-                .map(ObjectId::name)
+                .map(ObjectKey::name)
                 .toList();
     }
 
@@ -163,7 +169,7 @@ public final class Deletions {
     }
 
     /** The new resource must work, or say that it does not. */
-    private static void recreate(Stage stage, ObjectId id, JsonObject manifest, Map<String, String> usual) {
+    private static void recreate(Stage stage, ObjectKey id, JsonObject manifest, Map<String, String> usual) {
         stage.requireInjected(stage.api.create(id, manifest));
         stage.awaitReportedRest(id, usual);
         if (!stage.reportsProblem(id, usual)) {

@@ -4,6 +4,8 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.Journal;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Stage;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -19,7 +21,7 @@ final class ExternalLeaks {
 
     private final Stage stage;
     private final List<String> edits;
-    private final List<ObjectId> resources;
+    private final List<ObjectKey> resources;
     private final Supplier<List<String>> calls;
     private final List<String> before;
     private final boolean hasFinalizer;
@@ -76,7 +78,7 @@ final class ExternalLeaks {
     }
 
     /** The expectations that are false after a life of the resources that the operator has not seen. */
-    static List<String> playWithoutOperator(Stage other, List<String> edits, List<ObjectId> resources) {
+    static List<String> playWithoutOperator(Stage other, List<String> edits, List<ObjectKey> resources) {
         other.leaveScenario();
         other.sim.pass(Stage.STARTUP);
         other.sim.begin(new ApiFault.Partition());

@@ -3,6 +3,11 @@ package io.operatorlib.testing.internal.neighbours;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.internal.trials.Marks;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +68,7 @@ public final class OtherController {
         }
     }
 
-    private void mark(ObjectId id, boolean child) {
+    private void mark(ObjectKey id, boolean child) {
         JsonObject object = stage.history.get(id).orElseThrow();
         if (Json.at(object, "metadata", "annotations", KEY) == null) {
             injected |= stage.api.patch(id, "", Json.parse("""
@@ -84,7 +89,7 @@ public final class OtherController {
     }
 
     /** A patch as tools make it that add a CA bundle, or that restart a workload. */
-    private static Optional<String> field(ObjectId id) {
+    private static Optional<String> field(ObjectKey id) {
         if (WITH_DATA.contains(id.resource())) {
             return Optional.of("{\"data\": {\"" + Marks.MARK + "\": \"dHJ1ZQ==\"}}");
         }
@@ -94,7 +99,7 @@ public final class OtherController {
                 : Optional.empty();
     }
 
-    private void condition(ObjectId id, JsonObject object) {
+    private void condition(ObjectKey id, JsonObject object) {
         String message = "generation " + Json.number(0, object, "metadata", "generation");
         var conditions = new ArrayList<>(Json.objects(object, "status", "conditions"));
         if (conditions.stream()

@@ -5,6 +5,10 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.apiserver.Call;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -95,7 +99,7 @@ public final class Refusals {
         }
         boolean refuses = Call.of(request)
                 .filter(call -> call.subresource().isEmpty())
-                .map(call -> new ObjectId(
+                .map(call -> new ObjectKey(
                         call.resource() + (call.group().isEmpty() ? "" : "." + call.group()),
                         call.resource().equals("namespaces") ? "" : call.namespace(),
                         call.name()))

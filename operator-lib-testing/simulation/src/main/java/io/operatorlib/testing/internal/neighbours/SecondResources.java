@@ -2,6 +2,11 @@ package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.internal.SimCallers;
+import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -23,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * work: a condition may say why it does not.
  */
 public final class SecondResources {
-    static final String OTHER_NAMESPACE = "other-team";
 
     /** The greatest length of any name in Kubernetes. */
     private static final int LONGEST = 253;
@@ -32,12 +36,12 @@ public final class SecondResources {
     private static final int LONGEST_LABEL = 63;
 
     private final Stage stage;
-    private final ObjectId first;
+    private final ObjectKey first;
 
     /** The resource for which the operator has no reason to work now. */
-    private @Nullable ObjectId idle;
+    private @Nullable ObjectKey idle;
 
-    private SecondResources(Stage stage, ObjectId first) {
+    private SecondResources(Stage stage, ObjectKey first) {
         this.stage = stage;
         this.first = first;
     }
@@ -45,12 +49,12 @@ public final class SecondResources {
     /** A copy beside each resource, one in another namespace, and one for each name that makes children collide. */
     public static List<Trial> colliding(Survey survey) {
         var trials = new ArrayList<Trial>();
-        for (ObjectId first : survey.resources()) {
-            var seconds = new LinkedHashSet<ObjectId>();
+        for (ObjectKey first : survey.resources()) {
+            var seconds = new LinkedHashSet<ObjectKey>();
             collidingNames(first.name(), survey.children()).forEach(name -> seconds.add(first.named(name)));
             seconds.add(first.named(first.name() + "-2"));
             if (!first.namespace().isEmpty()) {
-                seconds.add(new ObjectId(first.resource(), OTHER_NAMESPACE, first.name()));
+                seconds.add(new ObjectKey(first.resource(), Stage.OTHER_NAMESPACE, first.name()));
             }
             seconds.forEach(second -> trials.add(new Trial(
                     second + " has the same spec as " + first,
@@ -60,9 +64,9 @@ public final class SecondResources {
     }
 
     /** The names for which one child would get the name of another: {@code web-client} for {@code web} and its Services. */
-    static Set<String> collidingNames(String name, List<ObjectId> children) {
+    static Set<String> collidingNames(String name, List<ObjectKey> children) {
         var names = new TreeSet<String>();
-        for (ObjectId pattern : children) {
+        for (ObjectKey pattern : children) {
             int at = pattern.name().indexOf(name);
             if (at < 0) {
                 continue;
@@ -81,7 +85,7 @@ public final class SecondResources {
     /** A copy of each resource with the longest name that the API server accepts, and one that just fits into a label. */
     public static List<Trial> longest(Survey survey) {
         var trials = new ArrayList<Trial>();
-        for (ObjectId first : survey.resources()) {
+        for (ObjectKey first : survey.resources()) {
             for (int limit : List.of(LONGEST, LONGEST_LABEL)) {
                 trials.add(new Trial(
                         "a copy of " + first + " has the longest allowed name of at most " + limit + " characters",
@@ -92,7 +96,7 @@ public final class SecondResources {
         return trials;
     }
 
-    private static ObjectId longest(Stage stage, ObjectId first, JsonObject manifest, int limit) {
+    private static ObjectKey longest(Stage stage, ObjectKey first, JsonObject manifest, int limit) {
         String name = (first.name() + "-" + "long".repeat(LONGEST)).substring(0, limit);
         while (name.length() > 1 && !stage.api.accepts(first.named(name), manifest)) {
             name = name.substring(0, name.length() - 1);
@@ -100,15 +104,15 @@ public final class SecondResources {
         return first.named(name);
     }
 
-    private void play(Function<JsonObject, ObjectId> naming) {
+    private void play(Function<JsonObject, ObjectKey> naming) {
         stage.setUp();
         stage.requireInjected(stage.history.get(first).isPresent());
         JsonObject manifest = stage.history.get(first).orElseThrow();
-        ObjectId second = naming.apply(manifest);
+        ObjectKey second = naming.apply(manifest);
         var usual = stage.history.conditions(first);
         int earlier = stage.history.descendants().size();
         if (!second.namespace().equals(first.namespace())) {
-            References.prepareNamespace(stage, first, second.namespace());
+            stage.prepareNamespace(first, second.namespace());
         }
         stage.leaveScenario();
         stage.history.listen(change -> check(change, second));
@@ -136,22 +140,22 @@ public final class SecondResources {
         stage.scenario.converge();
     }
 
-    private boolean belongsToAnother(String uid, ObjectId second) {
-        var visited = new HashSet<ObjectId>();
-        Optional<ObjectId> owner = stage.history.find(uid);
+    private boolean belongsToAnother(String uid, ObjectKey second) {
+        var visited = new HashSet<ObjectKey>();
+        Optional<ObjectKey> owner = stage.history.find(uid);
         while (owner.isPresent() && visited.add(owner.get())) {
             owner = stage.history.get(owner.get()).flatMap(stage.history::controller);
         }
         return stage.history.resources().stream().anyMatch(id -> !id.equals(second) && visited.contains(id));
     }
 
-    private void check(History.Change change, ObjectId second) {
+    private void check(History.Change change, ObjectKey second) {
         if (change.request().caller().equals(SimCallers.USER.name())
                 && !change.id().equals(first)) {
             idle = null; // both resources may depend on that object
         }
         JsonObject before = change.before();
-        ObjectId owner = idle;
+        ObjectKey owner = idle;
         if (owner != null
                 && before != null
                 && change.byOperator()

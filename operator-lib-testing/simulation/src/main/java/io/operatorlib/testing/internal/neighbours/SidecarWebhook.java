@@ -2,6 +2,12 @@ package io.operatorlib.testing.internal.neighbours;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.Marks;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -42,7 +48,7 @@ public final class SidecarWebhook {
     private void play() {
         stage.cluster.server().webhook(URL, this::answer);
         stage.requireInjected(stage.api.create(
-                new ObjectId("mutatingwebhookconfigurations.admissionregistration.k8s.io", "", Marks.MARK),
+                new ObjectKey("mutatingwebhookconfigurations.admissionregistration.k8s.io", "", Marks.MARK),
                 Json.parse(CONFIGURATION)));
         stage.history.listen(this::check);
         stage.playAndCompare(() -> {});

@@ -3,6 +3,12 @@ package io.operatorlib.testing.internal.neighbours;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.Marks;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +76,8 @@ public final class UnrelatedObjects {
                 || (custom && resource.replaceFirst("^[^.]*", "").equals(group));
     }
 
-    private static void play(Stage stage, List<String> kinds, ObjectId near) {
-        var made = new ArrayList<ObjectId>();
+    private static void play(Stage stage, List<String> kinds, ObjectKey near) {
+        var made = new ArrayList<ObjectKey>();
         // before the resource is reconciled for the first time, and when its namespace exists
         Runnable create = () -> kinds.forEach(resource -> made.addAll(create(stage, resource, near)));
         create.run();
@@ -86,13 +92,13 @@ public final class UnrelatedObjects {
         stage.sim.quiet(Stage.SETTLED);
     }
 
-    private static List<ObjectId> create(Stage stage, String resource, ObjectId near) {
+    private static List<ObjectKey> create(Stage stage, String resource, ObjectKey near) {
         boolean namespaced =
                 stage.api.kind(resource).filter(ServedKind::namespaced).isPresent();
         String namespace = near.namespace().isEmpty() ? "default" : near.namespace();
         JsonObject manifest = Json.parse(REQUIRED.getOrDefault(resource, "{}"));
         return IntStream.range(0, COUNT)
-                .mapToObj(i -> new ObjectId(
+                .mapToObj(i -> new ObjectKey(
                         resource,
                         namespaced ? namespace : "",
                         (i % 2 == 0 ? near.name() : "a") + "-" + Marks.MARK + "-" + i))

@@ -1,4 +1,4 @@
-/** The neighbours and the users of an operator in a simulated cluster, and the checks that it copes with them. */
+/** The trials for each {@code Neighbour}: other resources, controllers, webhooks, quotas and the garbage collector. */
 @NullMarked
 package io.operatorlib.testing.internal.neighbours;
 

@@ -1,0 +1,91 @@
+package io.operatorlib.testing.internal.trials;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.internal.SimCallers;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What an operator depends on in an undisturbed run.
+ *
+ * @param resourcePaths the API paths of the objects that it reconciles at any time
+ * @param references the other objects of the setup that it gets, or whose kind it watches
+ * @param readsExternal whether it reads an external system through {@code SimPorts}
+ * @param polls whether it polls an external system
+ * @param effectsOfSetup the number of its effects from the setup to the first edit
+ */
+public record Dependencies(
+        List<String> resourcePaths,
+        List<Reference> references,
+        boolean readsExternal,
+        boolean polls,
+        int effectsOfSetup,
+        List<Conversion<?, ?>> conversions) {
+
+    /** A referenced object as it is after the setup. */
+    public record Reference(ObjectKey id, String path, JsonObject object) {}
+
+    /** Follows the undisturbed run. */
+    static final class Recorder {
+        private final Stage stage;
+        private final Set<ObjectKey> fetched = new HashSet<>();
+        private final Set<ObjectKey> created = new LinkedHashSet<>();
+        private final Set<ObjectKey> resources = new LinkedHashSet<>();
+        private final List<Reference> given = new ArrayList<>();
+        private int effectsOfInstallation;
+        private int effectsOfSetup;
+        private boolean setUp;
+
+        Recorder(Stage stage) {
+            this.stage = stage;
+            stage.cluster.server().observe(request -> {
+                if (stage.cluster.isByOperator(request) && request.verb().equals("get")) {
+                    fetched.add(ObjectKey.of(request));
+                }
+                if (!stage.history.isSetUp()) {
+                    effectsOfInstallation = countEffects();
+                }
+            });
+            stage.history.listen(change -> {
+                if (change.before() == null && change.request().caller().equals(SimCallers.USER.name())) {
+                    created.add(change.id());
+                }
+            });
+        }
+
+        private int countEffects() {
+            return SimInternals.Unstable.journal(stage.sim).size();
+        }
+
+        void endPhase() {
+            resources.addAll(stage.history.resources());
+            if (!setUp) {
+                setUp = true;
+                effectsOfSetup = countEffects() - effectsOfInstallation;
+                created.forEach(id -> stage.history
+                        .get(id)
+                        .ifPresent(object -> given.add(new Reference(id, stage.api.path(id), object))));
+            }
+        }
+
+        Dependencies finish(Set<String> watched) {
+            List<Reference> references = given.stream()
+                    .filter(one -> !resources.contains(one.id()) && !one.id().isStorage())
+                    .filter(one -> fetched.contains(one.id())
+                            || watched.contains(one.id().resource()))
+                    .toList();
+            return new Dependencies(
+                    resources.stream().map(stage.api::path).toList(),
+                    references,
+                    stage.external().hasReads(),
+                    !stage.external().polled().isEmpty(),
+                    effectsOfSetup,
+                    SimInternals.Unstable.conversions(stage.cluster));
+        }
+    }
+}

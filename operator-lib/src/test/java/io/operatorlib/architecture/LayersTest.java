@@ -121,6 +121,7 @@ class LayersTest {
                         "io.operatorlib.internal.queue..",
                         "io.operatorlib.internal.cache..",
                         "io.operatorlib.internal.kube..",
+                        "io.operatorlib.internal.formats..",
                         "io.operatorlib.internal.json..")
                 .should()
                 .dependOnClassesThat()

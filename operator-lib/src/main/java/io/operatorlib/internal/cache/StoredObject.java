@@ -2,10 +2,10 @@ package io.operatorlib.internal.cache;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.ChildRecord;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.plan.DeclaredCleanup;
-import io.operatorlib.internal.kube.ChildRecord;
+import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.crds.SchemaCheck;
 import io.operatorlib.internal.engine.crds.migration.MigrationScope;
 import io.operatorlib.internal.engine.crds.migration.Migrations;
-import io.operatorlib.internal.engine.external.EventSources;
+import io.operatorlib.internal.engine.polls.EventSources;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
 import io.operatorlib.internal.kube.ApiException;

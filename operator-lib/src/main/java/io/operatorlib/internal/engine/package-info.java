@@ -9,7 +9,7 @@
  *   <li>{@code crds}: the installed CRDs, and the resources that are held back because of them
  *   <li>{@code attempt}: one reconcile attempt, with its deadline and its result
  *   <li>{@code plan}: carrying out a plan; the manual's page on the architecture lists the packages that it uses
- *   <li>{@code external}: polling the state of external systems
+ *   <li>{@code polls}: polling the state of external systems
  *   <li>{@code monitor}: metrics, log, explanations, and the search for lost resources
  *   <li>{@code events}: the Kubernetes Events that plans emit
  *   <li>{@code shard}: dividing the resources among several installations

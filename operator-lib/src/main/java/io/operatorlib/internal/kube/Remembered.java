@@ -58,7 +58,8 @@ public final class Remembered {
         return hashed(name, identity, LONGEST_KEY);
     }
 
-    static String hashed(String name, String identity, int longest) {
+    /** As {@link #hashed(String, String)}, with another limit. */
+    public static String hashed(String name, String identity, int longest) {
         String start = Texts.shortened(name, longest - HASH_DIGITS - 1).replaceFirst("\\.$", "");
         return start + "-" + hash(new JsonPrimitive(identity)).substring(0, HASH_DIGITS);
     }

@@ -9,7 +9,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.engine.markers.ActionOnClaims;
 import io.operatorlib.internal.engine.markers.Facts;
-import io.operatorlib.internal.kube.ClaimsOfRecord;
+import io.operatorlib.internal.formats.ClaimsOfRecord;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.kube.Remembered;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Map;

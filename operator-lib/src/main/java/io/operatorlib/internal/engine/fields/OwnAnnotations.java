@@ -7,7 +7,7 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.kube.ChildRecord;
+import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import java.util.List;

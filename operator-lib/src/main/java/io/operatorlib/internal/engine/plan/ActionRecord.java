@@ -2,7 +2,7 @@ package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Step;
-import io.operatorlib.internal.kube.CleanupRecords;
+import io.operatorlib.internal.formats.CleanupRecords;
 import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
 import java.util.Optional;

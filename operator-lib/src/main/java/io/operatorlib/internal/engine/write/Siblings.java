@@ -3,7 +3,7 @@ package io.operatorlib.internal.engine.write;
 import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.kube.ChildRecord;
+import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.external;
+package io.operatorlib.internal.engine.polls;
 
 import static io.operatorlib.internal.engine.observe.Polled.AFTER_ACTION;
 import static io.operatorlib.internal.engine.observe.Polled.NOT_YET;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.external;
+package io.operatorlib.internal.engine.polls;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -7,9 +7,9 @@ import io.micrometer.core.instrument.Tags;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.external.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.internal.log.Loggers;
 import java.util.ArrayList;
 import java.util.HashMap;

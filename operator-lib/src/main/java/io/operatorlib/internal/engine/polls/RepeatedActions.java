@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.external;
+package io.operatorlib.internal.engine.polls;
 
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.plan.PlannedAction;

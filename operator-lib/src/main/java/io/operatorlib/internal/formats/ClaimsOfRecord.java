@@ -1,6 +1,7 @@
-package io.operatorlib.internal.kube;
+package io.operatorlib.internal.formats;
 
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.kube.Remembered;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;

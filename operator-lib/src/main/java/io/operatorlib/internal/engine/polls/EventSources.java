@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.external;
+package io.operatorlib.internal.engine.polls;
 
 import io.operatorlib.EventSource;
 import io.operatorlib.ResourceKey;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.external;
+package io.operatorlib.internal.engine.polls;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
@@ -10,14 +10,14 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.attempt.StepListener;
-import io.operatorlib.internal.engine.external.ExternalStateTable.Poll;
-import io.operatorlib.internal.engine.external.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.plan.ActionListener;
 import io.operatorlib.internal.engine.plan.PlannedAction;
+import io.operatorlib.internal.engine.polls.ExternalStateTable.Poll;
+import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.systems.ManagedKind;
 import io.operatorlib.internal.engine.systems.ManagedSystems;
 import io.operatorlib.internal.json.Json;

@@ -1,5 +1,5 @@
 /** Polls the state of external systems, and decides when to poll it again. */
 @NullMarked
-package io.operatorlib.internal.engine.external;
+package io.operatorlib.internal.engine.polls;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,10 @@
-package io.operatorlib.internal.kube;
+package io.operatorlib.internal.formats;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.Remembered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,21 +1,22 @@
 package io.operatorlib;
 
+import static io.operatorlib.internal.engine.declarations.ControllerDraft.plus;
+
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.DeclaredFunctions;
-import io.operatorlib.internal.engine.observe.Lookup;
-import io.operatorlib.internal.engine.observe.NamedObjects;
-import io.operatorlib.internal.engine.observe.PodPoll;
-import io.operatorlib.internal.engine.observe.ReferencedObjects;
-import io.operatorlib.internal.engine.observe.SecretNeeds;
-import io.operatorlib.internal.engine.plan.DeclaredCleanup;
+import io.operatorlib.internal.engine.declarations.Carriers;
+import io.operatorlib.internal.engine.declarations.ControllerDraft;
+import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
+import io.operatorlib.internal.engine.declarations.DeclaredPoll;
+import io.operatorlib.internal.engine.declarations.ImmutableControllerDraft;
+import io.operatorlib.internal.engine.declarations.Lookup;
+import io.operatorlib.internal.engine.declarations.SecretNeed;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -170,8 +171,7 @@ public record Controller<S, T>(
     public record Performance<A extends Act, S, T>(Class<A> family, Duration deadline, Performer<A, S, T> performer) {}
 
     private ImmutableControllerDraft<S, T> draft() {
-        return ImmutableControllerDraft.of(
-                kind, owned, watched, observations, performers, finalizers, gauges, workers, deadline, reconciler);
+        return ControllerDraft.from(this);
     }
 
     /** A controller of this kind, to which you add what it watches and its reconciler. */
@@ -269,7 +269,7 @@ public record Controller<S, T>(
     /** As {@link #references(Class, Function)}, of the selected objects. One that is not selected counts as missing. */
     public <C extends KubernetesObject, V> Controller<S, T> references(
             Selection<C, V> selection, Function<Resource<S, T>, Set<ResourceKey>> names) {
-        return watches(selection, new NamedObjects.Names<S, T, V>(names));
+        return watches(selection, Carriers.<S, T, V>packReference(names));
     }
 
     /**
@@ -368,7 +368,8 @@ public record Controller<S, T>(
      */
     public <E> Controller<S, T> pollsPods(
             Class<E> type, Duration interval, Duration deadline, PodStateSource<S, T, E> source) {
-        return polls(type, interval, deadline, new PodPoll<>(Objects.requireNonNull(source, "source")));
+        Objects.requireNonNull(source, "source");
+        return polls(type, interval, deadline, Carriers.packSource(new DeclaredPoll.PodState<>(source)));
     }
 
     /**
@@ -379,7 +380,7 @@ public record Controller<S, T>(
      */
     public <O extends KubernetesObject, E> Controller<S, T> reads(
             Class<O> kind, Class<E> type, ReferenceSource<S, T, O, E> source) {
-        return reads(kind, type, seen -> ReferencedObjects.INTERVAL, source);
+        return reads(kind, type, seen -> DeclaredPoll.Reads.INTERVAL, source);
     }
 
     /** As {@link #reads(Class, Class, ReferenceSource)}, with an interval that depends on the resource. */
@@ -388,7 +389,7 @@ public record Controller<S, T>(
             Class<E> type,
             Function<Observed<S, T>, Duration> interval,
             ReferenceSource<S, T, O, E> source) {
-        return polls(type, interval, new ReferencedObjects<>(Selection.of(kind), source));
+        return polls(type, interval, Carriers.packSource(new DeclaredPoll.Reads<>(Selection.of(kind), source)));
     }
 
     /**
@@ -408,7 +409,7 @@ public record Controller<S, T>(
         if (lookup.kind().namespaced() && !kind.namespaced()) {
             throw new IllegalArgumentException(kind.kind() + " has no namespace in which to look up objects");
         }
-        return polls(type, seen -> Duration.ZERO, lookup);
+        return Carriers.addLookup(this, lookup);
     }
 
     private Controller<S, T> polling(Observation<S, T, ?> more) {
@@ -458,9 +459,7 @@ public record Controller<S, T>(
         Objects.requireNonNull(needed);
         var cleanup = new DeclaredCleanup<S, T>(
                 finalizer, seen -> needed.test(seen.resource()), Objects.requireNonNull(function), /* last= */ false);
-        return draft().withFinalizers(plus(finalizers, finalizer))
-                .withReconciler(DeclaredFunctions.of(this).withCleanup(cleanup))
-                .build();
+        return Carriers.addCleanup(this, cleanup);
     }
 
     /**
@@ -474,8 +473,8 @@ public record Controller<S, T>(
      * @param secrets a pure function that names Secrets in the resource's namespace, which the resource does not own
      */
     public Controller<S, T> cleanupNeedsSecrets(String finalizer, Function<Resource<S, T>, Set<String>> secrets) {
-        return SecretNeeds.add(
-                this, new SecretNeeds.Need<>(finalizer, Objects.requireNonNull(secrets), resource -> true));
+        return Carriers.addSecretNeed(
+                this, new SecretNeed<>(finalizer, Objects.requireNonNull(secrets), resource -> true));
     }
 
     /** Lets plans {@linkplain Plan#apply(ExternalKind, String, Object) apply} the objects of an external system, and adds their cleanup. */
@@ -522,8 +521,7 @@ public record Controller<S, T>(
      * {@link #reconcile(String, Reconciler)}.
      */
     public Controller<S, T> reconcile(Reconciler<S, T> planner) {
-        return draft().withReconciler(DeclaredFunctions.of(this).withReconciler(planner))
-                .build();
+        return Carriers.replaceReconciler(this, planner);
     }
 
     /**
@@ -533,7 +531,7 @@ public record Controller<S, T>(
      * @param name lower-case letters, digits and {@code -}; unique among the controllers of the kind
      */
     public Controller<S, T> reconcile(String name, Reconciler<S, T> planner) {
-        return reconcile(DeclaredFunctions.named(name, planner));
+        return reconcile(Carriers.packName(name, planner));
     }
 
     /**
@@ -596,11 +594,5 @@ public record Controller<S, T>(
     @Deprecated(since = "0.1.0")
     public Controller<S, T> measure(Function<Resource<S, T>, List<Measure>> measures) {
         return gauges(measures);
-    }
-
-    private static <E> List<E> plus(List<E> list, E more) {
-        var all = new ArrayList<>(list);
-        all.add(more);
-        return all;
     }
 }

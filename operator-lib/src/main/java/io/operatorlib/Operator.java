@@ -8,8 +8,9 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.declarations.DeclarationChecks;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.internal.install.HelmChart;
 import io.operatorlib.internal.install.InstallManifest;
@@ -70,7 +71,7 @@ public final class Operator {
      * @throws IllegalArgumentException if a controller lacks something that these rules need. The message says what to add
      */
     public Operator defaults(Defaults defaults) {
-        DeclaredFunctions.check(parts.controllers(), Rules.of(defaults));
+        DeclarationChecks.check(parts.controllers(), Rules.of(defaults));
         return new Operator(parts.withRules(Rules.of(defaults)));
     }
 
@@ -93,9 +94,9 @@ public final class Operator {
      * @throws IllegalArgumentException if it has no reconciler, or lacks something that the {@link #defaults} need
      */
     public Operator controller(Controller<?, ?> controller) {
-        List<Controller<?, ?>> all = plus(parts.controllers(), controller);
-        DeclaredFunctions.check(all, parts.rules());
-        return new Operator(parts.withControllers(all));
+        List<Controller<?, ?>> all = plus(parts.addedControllers(), controller);
+        DeclarationChecks.check(Declarations.ofAll(all), parts.rules());
+        return new Operator(parts.withAddedControllers(all));
     }
 
     /**

@@ -12,13 +12,13 @@ import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RbacManifests;
 import io.operatorlib.internal.access.RequiredPermissions;
 import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.DeclaredFunctions;
 import io.operatorlib.internal.engine.ElectedEngine;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
-import io.operatorlib.internal.engine.ImperativeReconciler;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.declarations.DeclarationChecks;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.Training;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.write.FieldManagers;
@@ -86,7 +86,7 @@ abstract class OperatorParts {
                 .filter(each -> KindRef.of(each.kind()).equals(kind))
                 .toList();
         return own.stream().anyMatch(each -> each.kind().status() != Void.class)
-                && own.stream().noneMatch(each -> each.reconciler() instanceof ImperativeReconciler)
+                && own.stream().noneMatch(Declarations::isImperative)
                 && options().stream()
                         .noneMatch(each ->
                                 each.kind().equals(kind) && each.flags().contains(EngineSettings.Flag.PLAIN_STATUS));
@@ -118,7 +118,11 @@ abstract class OperatorParts {
         return CrdPolicy.APPLY;
     }
 
-    abstract List<Controller<?, ?>> controllers();
+    abstract List<Controller<?, ?>> addedControllers();
+
+    List<Declarations<?, ?>> controllers() {
+        return Declarations.ofAll(addedControllers());
+    }
 
     abstract List<ControllerOptions> options();
 
@@ -190,7 +194,7 @@ abstract class OperatorParts {
                 installation().settings());
     }
 
-    private List<Controller<?, ?>> finalizing() {
+    private List<Declarations<?, ?>> finalizing() {
         return controllers().stream()
                 .filter(each -> each.kind().namespaced() && !each.finalizers().isEmpty())
                 .toList();
@@ -335,7 +339,7 @@ abstract class OperatorParts {
         if (shard == null || by == null) {
             return null;
         }
-        if (controllers().stream().anyMatch(controller -> controller.reconciler() instanceof ImperativeReconciler)) {
+        if (controllers().stream().anyMatch(Declarations::isImperative)) {
             throw new IllegalStateException(
                     name() + " cannot be a shard: a reconciler of client-java-extended would take a"
                             + " resource that leaves for deleted. Divide it by .namespaces(...), or let the reconciler return a plan");
@@ -360,7 +364,7 @@ abstract class OperatorParts {
 
     private EngineSettings engineSettings(@Nullable LeaderElection by, boolean local) {
         controllers().forEach(controller -> requireStatusSubresource(controller.kind()));
-        DeclaredFunctions.requireDistinctNames(controllers());
+        DeclarationChecks.requireDistinctNames(controllers());
         var flags = new HashMap<KindRef, Set<EngineSettings.Flag>>();
         var loops = new HashMap<KindRef, EngineSettings.Loop>();
         for (ControllerOptions each : options()) {

@@ -2,7 +2,7 @@ package io.operatorlib.external;
 
 import io.operatorlib.Controller;
 import io.operatorlib.internal.InternalApi;
-import io.operatorlib.internal.engine.DeclaredSystems;
+import io.operatorlib.internal.engine.systems.DeclaredSystems;
 import java.util.Objects;
 
 /**

@@ -1,5 +1,6 @@
 package io.operatorlib.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.AccessTarget;
@@ -11,6 +12,9 @@ import io.operatorlib.Fact;
 import io.operatorlib.Operator;
 import io.operatorlib.Step;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.declarations.Carriers;
+import io.operatorlib.internal.engine.declarations.ControllerDraft;
+import io.operatorlib.internal.engine.declarations.ImmutableControllerDraft;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -18,11 +22,16 @@ import org.junit.jupiter.api.Test;
 
 /** The engine runs on the current types. The compiler's warning is not enough, because it can be suppressed. */
 class DeprecatedTypesTest {
+    /** The conversions, and the classes that read and copy the components of a controller. */
+    private static final Class<?>[] EDGE = {
+        DeprecatedTypes.class, Carriers.class, ControllerDraft.class, ImmutableControllerDraft.class
+    };
+
     @Test
     void onlyTheEdgeOfTheEngineUsesDeprecatedTypesAndMembers() {
         List<JavaClass> engine = LayersTest.CLASSES.stream()
                 .filter(type -> type.getPackageName().startsWith("io.operatorlib.internal"))
-                .filter(type -> !type.getName().split("\\$")[0].equals(DeprecatedTypes.class.getName()))
+                .filter(type -> !belongToAnyOf(EDGE).test(type))
                 .toList();
         assertThat(engine).hasSizeGreaterThan(100);
         assertThat(engine.stream().flatMap(DeprecatedTypesTest::deprecatedUses))

@@ -3,13 +3,12 @@ package io.operatorlib.internal.access;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
-import io.operatorlib.internal.engine.observe.SecretNeeds;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -69,7 +68,7 @@ public final class CleanupAccess {
      *
      * @param controllers those of namespaced kinds that have finalizers
      */
-    public record Settings(String installation, List<String> namespaces, List<Controller<?, ?>> controllers) {}
+    public record Settings(String installation, List<String> namespaces, List<Declarations<?, ?>> controllers) {}
 
     private CleanupAccess(KubeApi kube, Scheduler scheduler, Settings settings) {
         this.client = new KubeClient(kube);
@@ -188,8 +187,8 @@ public final class CleanupAccess {
                 .anyMatch(own -> !Json.deleting(own));
     }
 
-    private boolean awaitsCleanup(Controller<?, ?> controller, String namespace) {
-        List<String> onSecrets = SecretNeeds.listFinalizers(controller);
+    private boolean awaitsCleanup(Declarations<?, ?> controller, String namespace) {
+        List<String> onSecrets = controller.secretFinalizers();
         return hasFinalizer(KindRef.of(controller.kind()), namespace, controller.finalizers())
                 || (!onSecrets.isEmpty() && hasFinalizer(BuiltInKinds.of(V1Secret.class), namespace, onSecrets));
     }

@@ -6,7 +6,6 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Selection;
 import io.operatorlib.admission.AdmissionWebhook;
@@ -15,12 +14,9 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermission.Need;
-import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.observe.Lookup;
-import io.operatorlib.internal.engine.observe.NamedObjects;
-import io.operatorlib.internal.engine.observe.NeededSecret;
-import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.Watch;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.schema.CrdManifest;
@@ -58,7 +54,7 @@ public final class RequiredPermissions {
     private final List<Selection<?, ?>> selections = new ArrayList<>();
 
     /** The permissions of an operator. */
-    public static RequiredPermissions of(List<Crd> crds, CrdPolicy policy, List<Controller<?, ?>> controllers) {
+    public static RequiredPermissions of(List<Crd> crds, CrdPolicy policy, List<Declarations<?, ?>> controllers) {
         var permissions = new RequiredPermissions(crds);
         crds.forEach(crd -> permissions.add(crd, policy));
         controllers.forEach(permissions::add);
@@ -85,7 +81,7 @@ public final class RequiredPermissions {
     }
 
     /** Adds the permissions of a shard. They name no Lease: it reads those of the other shards, and all share their roles. */
-    public void sharding(String namespace, List<Controller<?, ?>> controllers) {
+    public void sharding(String namespace, List<Declarations<?, ?>> controllers) {
         addIn(namespace, LEASES, "", Need.AT_TIMES, List.of("create", "watch"));
         addIn(namespace, LEASES, "", Need.ALWAYS, List.of("get", "update"));
         controllers.forEach(controller -> add(KindRef.of(controller.kind()), "", "", Need.ALWAYS, List.of("patch")));
@@ -131,7 +127,7 @@ public final class RequiredPermissions {
     }
 
     /** Adds what an operator that watches only some namespaces needs outside of them. */
-    public void outsideOfWatchedNamespaces(List<Crd> crds, CrdPolicy policy, List<Controller<?, ?>> controllers) {
+    public void outsideOfWatchedNamespaces(List<Crd> crds, CrdPolicy policy, List<Declarations<?, ?>> controllers) {
         if (controllers.stream().anyMatch(controller -> !controller.kind().namespaced())) {
             // the Events about cluster-scoped objects
             addIn("default", EVENTS, "", Need.AT_TIMES, List.of("create", "patch"));
@@ -197,7 +193,7 @@ public final class RequiredPermissions {
         }
     }
 
-    private void add(Controller<?, ?> controller) {
+    private void add(Declarations<?, ?> controller) {
         Kind<?, ?> kind = controller.kind();
         KindRef primary = KindRef.of(kind);
         add(primary, "", "", Need.ALWAYS, READ);
@@ -219,29 +215,21 @@ public final class RequiredPermissions {
             add(KindRef.of(owned), "", "", Need.IF_PLANNED, WRITE);
         }
         addForRollouts(controller);
-        if (controller.watched().stream()
-                .anyMatch(watched -> watched.selection().seenAs().equals(NeededSecret.class))) {
+        if (!controller.secretNeeds().isEmpty()) {
             add(SECRETS, "", "", Need.ALWAYS, List.of("patch"));
         }
         selections.addAll(controller.owned());
-        for (Controller.Watched<?, ?, ?, ?> watched : controller.watched()) {
-            addWatched(watched.selection());
-            if (!(watched.relation() instanceof Controller.Relation.Concerns<?, ?, ?> concerns
-                    && concerns.test() instanceof NamedObjects.Names)) {
-                selections.add(watched.selection());
+        for (Watch<?, ?, ?, ?> watch : controller.watches()) {
+            addWatched(watch.selection());
+            if (!(watch instanceof Watch.ByReference)) {
+                selections.add(watch.selection());
             }
         }
-        controller.observations().forEach(observation -> {
-            if (DeprecatedTypes.sourceOf(observation) instanceof ReferencedObjects<?, ?, ?, ?> objects) {
-                add(objects.kind(), "", "", Need.ALWAYS, List.of("get"));
-            } else if (DeprecatedTypes.sourceOf(observation) instanceof Lookup<?, ?, ?> lookup) {
-                add(lookup.kind(), "", "", Need.ALWAYS, List.of("get"));
-            }
-        });
+        controller.requestedKinds().forEach(requested -> add(requested, "", "", Need.ALWAYS, List.of("get")));
     }
 
     /** Whether a reconciler uses rollouts is not known. These controllers are those for which counters can mislead most. */
-    private void addForRollouts(Controller<?, ?> controller) {
+    private void addForRollouts(Declarations<?, ?> controller) {
         Predicate<Class<?>> owns = type ->
                 controller.owned().stream().anyMatch(owned -> owned.seenAs().equals(type));
         KindRef pods = BuiltInKinds.of(V1Pod.class);

@@ -11,11 +11,8 @@ import io.operatorlib.FactSource;
 import io.operatorlib.Observed;
 import io.operatorlib.Permission;
 import io.operatorlib.PodClient;
-import io.operatorlib.Reconciler;
 import io.operatorlib.Step;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -54,14 +51,8 @@ public final class DeprecatedTypes {
         }
     }
 
-    /** The handlers of a controller, in the order in which they were added. */
-    public static <S, T> List<RegisteredHandler<S, T>> handlersOf(Controller<S, T> controller) {
-        var handlers = new ArrayList<RegisteredHandler<S, T>>();
-        controller.performers().forEach(stored -> handlers.add(registered(stored)));
-        return List.copyOf(handlers);
-    }
-
-    private static <A extends Act, S, T> RegisteredHandler<S, T> registered(Controller.Performance<A, S, T> stored) {
+    /** A handler that a controller has stored. */
+    public static <A extends Act, S, T> RegisteredHandler<S, T> handlerOf(Controller.Performance<A, S, T> stored) {
         ActionHandler<ExternalAction, S, T> handler = (action, seen, context) ->
                 stored.performer().perform(stored.family().cast(unwrapped(action)), seen, new WrappedContext(context));
         return new RegisteredHandler<>(stored.family(), stored.deadline(), handler);
@@ -72,73 +63,6 @@ public final class DeprecatedTypes {
             Class<A> family, Duration deadline, ActionHandler<A, S, T> handler) {
         return new Controller.Performance<>(
                 family, deadline, (action, seen, permission) -> handler.handle(action, seen, contextOf(permission)));
-    }
-
-    /** A controller that passes the actions of all its families to one handler, in place of their own. */
-    public static <S, T> Controller<S, T> withHandler(
-            Controller<S, T> controller, ActionHandler<ExternalAction, S, T> handler) {
-        var replaced = new ArrayList<Controller.Performance<?, S, T>>();
-        controller.performers().forEach(stored -> replaced.add(replaced(stored, handler)));
-        return new Controller<>(
-                controller.kind(),
-                controller.owned(),
-                controller.watched(),
-                controller.observations(),
-                replaced,
-                controller.finalizers(),
-                controller.gauges(),
-                controller.workers(),
-                controller.deadline(),
-                controller.reconciler());
-    }
-
-    private static <A extends Act, S, T> Controller.Performance<A, S, T> replaced(
-            Controller.Performance<A, S, T> stored, ActionHandler<ExternalAction, S, T> handler) {
-        return new Controller.Performance<>(
-                stored.family(),
-                stored.deadline(),
-                (act, seen, permission) -> handler.handle(wrapped(act), seen, contextOf(permission)));
-    }
-
-    /** A controller with a handler before all others, a further finalizer, and the functions that include its cleanup. */
-    public static <A extends ExternalAction, S, T> Controller<S, T> withFirstHandler(
-            Controller<S, T> controller,
-            Class<A> family,
-            Duration deadline,
-            ActionHandler<A, S, T> handler,
-            String finalizer,
-            Reconciler<S, T> functions) {
-        var handlers = new ArrayList<>(controller.performers());
-        handlers.add(0, storedHandler(family, deadline, handler));
-        var finalizers = new ArrayList<>(controller.finalizers());
-        finalizers.add(finalizer);
-        return new Controller<>(
-                controller.kind(),
-                controller.owned(),
-                controller.watched(),
-                controller.observations(),
-                handlers,
-                finalizers,
-                controller.gauges(),
-                controller.workers(),
-                controller.deadline(),
-                functions);
-    }
-
-    /** A controller that watches other objects. Its constructor takes deprecated types. */
-    public static <S, T> Controller<S, T> withWatched(
-            Controller<S, T> controller, List<Controller.Watched<S, T, ?, ?>> watched) {
-        return new Controller<>(
-                controller.kind(),
-                controller.owned(),
-                watched,
-                controller.observations(),
-                controller.performers(),
-                controller.finalizers(),
-                controller.gauges(),
-                controller.workers(),
-                controller.deadline(),
-                controller.reconciler());
     }
 
     /** A source in the form that a controller stores. */

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
 import io.operatorlib.ResourceKey;
@@ -12,6 +11,8 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.SafeTrace;
 import io.operatorlib.internal.engine.caches.CacheAccess;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.ImperativeReconciler;
 import io.operatorlib.internal.engine.monitor.Explanations;
 import io.operatorlib.internal.engine.monitor.HangReporter;
 import io.operatorlib.internal.engine.monitor.LoopLog;
@@ -56,7 +57,7 @@ final class ControllerLoop<S, T> {
     /** How often {@link #once} checks whether the external state is known. Short, because a person waits for it. */
     private static final Duration ASK = Duration.ofMillis(100);
 
-    private final Controller<S, T> controller;
+    private final Declarations<S, T> controller;
     private final String name;
     private final EngineContext context;
     private final Scheduler scheduler;
@@ -75,7 +76,7 @@ final class ControllerLoop<S, T> {
     private final List<Scheduler.Task> tasks = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
 
-    ControllerLoop(Controller<S, T> controller, EngineContext context) {
+    ControllerLoop(Declarations<S, T> controller, EngineContext context) {
         this.controller = controller;
         this.name = controller.kind().kind().toLowerCase(Locale.ROOT);
         this.context = context;
@@ -102,7 +103,7 @@ final class ControllerLoop<S, T> {
         metrics.follow(queue, workers::attempts, scheduler);
         metrics.unreadable(state.observer::unreadable);
         this.events = new EventMapper<>(controller, state, queue, reasons);
-        if (!(controller.reconciler() instanceof ImperativeReconciler)) {
+        if (!controller.isImperative()) {
             context.followClaims(state.observer.primary());
         }
         events.follow(context.caches, context.applier(controller));

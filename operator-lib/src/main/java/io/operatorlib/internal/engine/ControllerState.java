@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
@@ -33,7 +33,7 @@ final class ControllerState<S, T> {
      * @param sameAfterAction receives resources whose external state is the same as before an action
      */
     ControllerState(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             EngineContext context,
             Consumer<ResourceKey> externalStateChanged,
             Consumer<ResourceKey> sameAfterAction) {

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.Controller;
 import io.operatorlib.EventSource;
 import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
@@ -16,6 +15,7 @@ import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.crds.SchemaCheck;
 import io.operatorlib.internal.engine.crds.migration.MigrationScope;
 import io.operatorlib.internal.engine.crds.migration.Migrations;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.polls.EventSources;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
@@ -85,7 +85,7 @@ public final class Engine implements RunningOperator {
     private final Caches caches;
     private final Scheduler.Gate elected;
     private final List<ControllerLoop<?, ?>> loops = new ArrayList<>();
-    private final List<Controller<?, ?>> controllers;
+    private final List<Declarations<?, ?>> controllers;
     private final CrdFollowers crdFollowers;
     private final EventSources sources;
     private volatile Scheduler.@Nullable Task starter;
@@ -106,7 +106,7 @@ public final class Engine implements RunningOperator {
 
     public Engine(
             String name,
-            List<Controller<?, ?>> controllers,
+            List<Declarations<?, ?>> controllers,
             EngineSettings settings,
             CrdRegistration registration,
             OperatorEnvironment environment) {

@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
@@ -13,10 +12,11 @@ import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.InstalledCrds;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.events.EventRecorder;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
-import io.operatorlib.internal.engine.plan.DeclaredCleanup;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
@@ -44,7 +44,7 @@ import java.util.function.BooleanSupplier;
 
 /** What all controllers of an operator share. */
 final class EngineContext {
-    private final IdentityHashMap<Controller<?, ?>, String> appliers = new IdentityHashMap<>();
+    private final IdentityHashMap<Declarations<?, ?>, String> appliers = new IdentityHashMap<>();
     private final Map<String, CallPacer> pacers = new HashMap<>();
     final Scheduler scheduler;
 
@@ -87,7 +87,7 @@ final class EngineContext {
     EngineContext(
             String operator,
             EngineSettings settings,
-            List<Controller<?, ?>> controllers,
+            List<Declarations<?, ?>> controllers,
             CrdRegistration ownCrds,
             OperatorEnvironment environment) {
         this.scheduler = environment.scheduler();
@@ -113,13 +113,8 @@ final class EngineContext {
                 .map(controller -> settings.of(controller.kind()).adoption())
                 .toList();
         adoptions.forEach(adoption -> caches.keepEntriesOf(adoption.managers()));
-        this.managers = new FieldManagers(
-                operator,
-                controllers,
-                controllers.stream()
-                        .map(controller -> DeclaredFunctions.of(controller).name())
-                        .toList(),
-                adoptions);
+        this.managers = new FieldManagers(operator, controllers, adoptions);
+
         var shard = Optional.ofNullable(settings.shard());
         this.claims = shard.map(
                 own -> new Claims(own, client, threads, namespaces, readiness, operator, holds::findObstacle));
@@ -182,7 +177,7 @@ final class EngineContext {
     List<String> listCleanups(Kind<?, ?> kind) {
         return appliers.keySet().stream()
                 .filter(controller -> KindRef.of(controller.kind()).equals(KindRef.of(kind)))
-                .flatMap(controller -> DeclaredFunctions.of(controller).cleanups().stream())
+                .flatMap(controller -> controller.cleanups().stream())
                 .filter(cleanup -> !cleanup.last())
                 .map(DeclaredCleanup::finalizer)
                 .sorted()
@@ -190,7 +185,7 @@ final class EngineContext {
     }
 
     /** The field manager under which a controller applies objects. */
-    String applier(Controller<?, ?> controller) {
+    String applier(Declarations<?, ?> controller) {
         return Objects.requireNonNull(appliers.get(controller), "a controller of this operator");
     }
 }

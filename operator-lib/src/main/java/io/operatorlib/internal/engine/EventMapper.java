@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
@@ -8,6 +7,7 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.Interest;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.observe.RelatedObjects;
 import io.operatorlib.internal.formats.ChildRecord;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * lower priority than those that change later.
  */
 final class EventMapper<S, T> {
-    private final Controller<S, T> controller;
+    private final Declarations<S, T> controller;
     private final ControllerState<S, T> state;
     private final WorkQueue<ResourceKey> queue;
     private final TriggerReasons reasons;
@@ -39,7 +39,7 @@ final class EventMapper<S, T> {
     private volatile boolean begun;
 
     EventMapper(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             ControllerState<S, T> state,
             WorkQueue<ResourceKey> queue,
             TriggerReasons reasons) {
@@ -131,7 +131,7 @@ final class EventMapper<S, T> {
 
     /** Such a reconciler reads any object from the caches. */
     private boolean isImperative() {
-        return controller.reconciler() instanceof ImperativeReconciler;
+        return controller.isImperative();
     }
 
     /** A kind was installed or removed: each resource may need other objects now. */

@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -22,11 +21,12 @@ import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.crds.migration.PreservedValues;
 import io.operatorlib.internal.engine.credentials.HeldSecrets;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.ImperativeReconciler;
 import io.operatorlib.internal.engine.inference.Inference;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.VerifiedApplies;
 import io.operatorlib.internal.engine.observe.Gaps;
-import io.operatorlib.internal.engine.observe.Lookup;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.engine.plan.ActionListener;
@@ -46,7 +46,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,11 +89,10 @@ final class KeyReconciler<S, T> {
     private final MissingAnswers answers;
     private final boolean skipsUnreadChanges;
 
-    KeyReconciler(Controller<S, T> controller, EngineContext context, ControllerState<S, T> state) {
+    KeyReconciler(Declarations<S, T> controller, EngineContext context, ControllerState<S, T> state) {
         this.kind = controller.kind();
         this.name = context.applier(controller);
-        this.reconciler =
-                Objects.requireNonNull(controller.reconciler(), "an operator takes no controller without a reconciler");
+        this.reconciler = controller.reconciler();
         this.context = context;
         this.state = state;
         this.scheduler = context.scheduler;
@@ -103,9 +101,7 @@ final class KeyReconciler<S, T> {
         }
         boolean shortcuts = !context.settings.has(kind, EngineSettings.Flag.NO_SHORTCUTS);
         // no event tells of a change of an object that is looked up
-        this.skipsUnreadChanges = shortcuts
-                && Lookup.findPolled(controller).size()
-                        == controller.observations().size();
+        this.skipsUnreadChanges = shortcuts && controller.lookups().isEmpty();
         this.workloads =
                 new WorkloadInspector(controller, context.managers.numberInKind(name), context.client, scheduler);
         var writer = new Writer(
@@ -134,7 +130,7 @@ final class KeyReconciler<S, T> {
     }
 
     private static <S, T> PlanExecutor<S, T> createExecutor(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             StatusForm form,
             EngineContext context,
             Writer writer,
@@ -143,11 +139,9 @@ final class KeyReconciler<S, T> {
         boolean infers = context.settings.rules().infersFromPlans();
         boolean explicit = context.settings.has(controller.kind(), EngineSettings.Flag.EXPLICIT_REMOVAL);
         var memory = new Memory(controller.kind(), form, writer);
-        var cleanups = DeclaredFunctions.of(controller).cleanups();
-        var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory, !cleanups.isEmpty());
+        var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory);
         return new PlanExecutor<>(
                 controller,
-                cleanups,
                 new StepRunner<>(controller, context.codec, objects, verified, context.scheduler),
                 listener,
                 context.scheduler,

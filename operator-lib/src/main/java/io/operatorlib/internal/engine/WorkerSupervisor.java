@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.Controller;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.monitor.HangReporter;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -39,8 +39,8 @@ final class WorkerSupervisor {
     }
 
     /** The shortest deadline of a controller. */
-    static Duration shortestDeadline(Controller<?, ?> controller) {
-        return DeprecatedTypes.handlersOf(controller).stream()
+    static Duration shortestDeadline(Declarations<?, ?> controller) {
+        return controller.handlers().stream()
                 .map(DeprecatedTypes.RegisteredHandler::deadline)
                 .reduce(controller.deadline(), (a, b) -> a.compareTo(b) < 0 ? a : b);
     }

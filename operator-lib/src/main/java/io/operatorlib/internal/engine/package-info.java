@@ -5,6 +5,7 @@
  * <p>The loop is in this package. Its parts are in packages of their own, none of which knows the loop:
  *
  * <ul>
+ *   <li>{@code declarations}: what a controller declares
  *   <li>{@code caches} and {@code observe}: what the caches show of a resource
  *   <li>{@code crds}: the installed CRDs, and the resources that are held back because of them
  *   <li>{@code attempt}: one reconcile attempt, with its deadline and its result

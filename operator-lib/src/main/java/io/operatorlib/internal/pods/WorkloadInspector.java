@@ -6,11 +6,11 @@ import io.kubernetes.client.openapi.models.V1DaemonSet;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Condition;
-import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Children;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -67,7 +67,7 @@ public final class WorkloadInspector {
     private record Entry(String version, int times, Findings findings) {}
 
     /** @param number counts the controllers of the kind, which would overwrite a common condition endlessly */
-    public WorkloadInspector(Controller<?, ?> controller, int number, KubeClient client, Scheduler scheduler) {
+    public WorkloadInspector(Declarations<?, ?> controller, int number, KubeClient client, Scheduler scheduler) {
         this.condition = number == 1 ? CONDITION : CONDITION + number;
         this.owned = TYPES.stream()
                 .filter(type -> controller.owned().stream()

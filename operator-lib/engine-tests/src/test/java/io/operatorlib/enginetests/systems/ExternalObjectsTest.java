@@ -19,8 +19,8 @@ import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
 import io.operatorlib.external.ExternalSystem;
-import io.operatorlib.internal.engine.DeclaredFunctions;
-import io.operatorlib.internal.engine.plan.DeclaredCleanup;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -432,7 +432,7 @@ class ExternalObjectsTest {
                         .kind(QUEUE, broker.queues))
                 .cleanup("example.com/backup", seen -> Plan.withoutStatus());
 
-        assertThat(DeclaredFunctions.of(controller).cleanups())
+        assertThat(Declarations.of(controller.reconcile(Broker::planQueues)).cleanups())
                 .extracting(DeclaredCleanup::finalizer)
                 .containsExactly("example.com/backup", "example.com/second", "example.com/first");
     }

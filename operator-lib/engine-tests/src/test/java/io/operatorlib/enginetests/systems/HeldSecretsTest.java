@@ -7,7 +7,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.access.CleanupAccess;
-import io.operatorlib.internal.engine.observe.SecretNeeds;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +89,7 @@ class HeldSecretsTest {
         var controller = Controller.of(Broker.TENANT)
                 .cleanup("example.com/a", seen -> Plan.withoutStatus())
                 .cleanupNeedsSecrets("example.com/a", tenant -> Set.of("admin"));
+        var declared = Declarations.of(controller.reconcile(Broker::planQueues));
         String team = "/api/v1/namespaces/team";
         String bindings = "/apis/rbac.authorization.k8s.io/v1/namespaces/team/rolebindings";
         BiConsumer<String, String> create =
@@ -96,8 +97,7 @@ class HeldSecretsTest {
         create.accept("/api/v1/namespaces", "{metadata: {name: team}}");
         create.accept(
                 team + "/secrets",
-                "{metadata: {name: admin, finalizers: %s}}"
-                        .formatted(Json.array(SecretNeeds.listFinalizers(controller))));
+                "{metadata: {name: admin, finalizers: %s}}".formatted(Json.array(declared.secretFinalizers())));
         create.accept(
                 bindings,
                 "{metadata: {name: own, labels: {'operatorlib.io/cleanup': tenants}}, roleRef: {kind: ClusterRole, name: own},"
@@ -105,7 +105,7 @@ class HeldSecretsTest {
         broker.cluster.operator(ports -> CleanupAccess.start(
                 ports.kubeApi(),
                 ports.scheduler(),
-                new CleanupAccess.Settings("tenants", List.of("team"), List.of(controller))));
+                new CleanupAccess.Settings("tenants", List.of("team"), List.of(declared))));
         Supplier<List<?>> finalizers =
                 () -> Json.list(broker.cluster.get(bindings + "/own").orElseThrow(), "metadata", "finalizers");
 

@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.attempt;
 
-import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
-import io.operatorlib.internal.engine.observe.Lookup;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Polled;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +20,9 @@ public record MissingAnswers(List<Class<?>> states) {
     /** For a controller whose plans count without any answer. */
     public static final MissingAnswers IGNORED = new MissingAnswers(List.of());
 
-    public static MissingAnswers of(Controller<?, ?> controller) {
-        return new MissingAnswers(Lookup.findPolled(controller).stream()
-                .<Class<?>>map(Controller.Observation::type)
-                .toList());
+    public static MissingAnswers of(Declarations<?, ?> controller) {
+        return new MissingAnswers(
+                controller.polls().stream().<Class<?>>map(DeclaredPoll::type).toList());
     }
 
     public Optional<Failure> findFailed(Observed<?, ?> seen) {

@@ -1,14 +1,13 @@
 package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
-import io.operatorlib.Selection;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.RequiredPermission;
 import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -32,7 +31,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
@@ -55,7 +53,7 @@ public final class SchemaCheck {
     private final InstalledCrds crds;
     private final Scheduler scheduler;
     private final CrdRegistration registration;
-    private final List<Controller<?, ?>> controllers;
+    private final List<Declarations<?, ?>> controllers;
 
     /** The kinds whose CRDs lack fields of the status. */
     private final Set<Kind<?, ?>> outdated = new CopyOnWriteArraySet<>();
@@ -65,7 +63,7 @@ public final class SchemaCheck {
             InstalledCrds crds,
             Scheduler scheduler,
             CrdRegistration registration,
-            List<Controller<?, ?>> controllers) {
+            List<Declarations<?, ?>> controllers) {
         this.controllers = controllers;
         this.client = client;
         this.crds = crds;
@@ -147,7 +145,7 @@ public final class SchemaCheck {
             boolean applied = crd.isPresent() && registration.policy() == CrdPolicy.APPLY;
             boolean mayLackFields = crd.isPresent()
                     && !applied
-                    && controllers.stream().map(Controller::kind).anyMatch(kind::equals);
+                    && controllers.stream().map(Declarations::kind).anyMatch(kind::equals);
             if (!mayLackFields && !InstalledSchema.decidesNames(kind)) {
                 continue;
             }
@@ -177,11 +175,10 @@ public final class SchemaCheck {
     private Set<Kind<?, ?>> findWrittenKinds() {
         var kinds = new LinkedHashSet<>(registration.defaulted());
         registration.crds().forEach(crd -> crd.versions().forEach(version -> kinds.add(version.kind())));
-        for (Controller<?, ?> controller : controllers) {
+        for (Declarations<?, ?> controller : controllers) {
             kinds.add(controller.kind());
-            Stream.<Selection<?, ?>>concat(
-                            controller.owned().stream(),
-                            controller.watched().stream().map(Controller.Watched::selection))
+            controller
+                    .selections()
                     .<Object>flatMap(selection -> selection.kind().stream())
                     .filter(Kind.class::isInstance)
                     .forEach(kind -> kinds.add((Kind<?, ?>) kind));

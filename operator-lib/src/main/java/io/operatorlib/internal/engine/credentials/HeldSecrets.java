@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.credentials;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -14,8 +13,9 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.observe.NeededSecret;
-import io.operatorlib.internal.engine.observe.SecretNeeds;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.NeededSecret;
+import io.operatorlib.internal.engine.declarations.SecretNeed;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -59,7 +59,7 @@ public final class HeldSecrets<S, T> {
 
     private final Kind<S, T> kind;
     private final KindRef primary;
-    private final List<SecretNeeds.Need<S, T>> needs;
+    private final List<SecretNeed<S, T>> needs;
     private final Caches caches;
     private final Codec codec;
     private final Writer writer;
@@ -70,10 +70,10 @@ public final class HeldSecrets<S, T> {
 
     private volatile boolean running;
 
-    public HeldSecrets(Controller<S, T> controller, Caches caches, Codec codec, Writer writer, Scheduler scheduler) {
+    public HeldSecrets(Declarations<S, T> controller, Caches caches, Codec codec, Writer writer, Scheduler scheduler) {
         this.kind = controller.kind();
         this.primary = KindRef.of(kind);
-        this.needs = SecretNeeds.of(controller).all();
+        this.needs = controller.secretNeeds();
         this.caches = caches;
         this.codec = codec;
         this.writer = writer;
@@ -144,7 +144,7 @@ public final class HeldSecrets<S, T> {
         }
         String namespace = change.key().namespace();
         try {
-            for (SecretNeeds.Need<S, T> need : needs) {
+            for (SecretNeed<S, T> need : needs) {
                 var dropped = new TreeSet<>(need.findHeld(codec.resource(kind, before.json())));
                 dropped.removeAll(after == null ? Set.of() : need.findHeld(codec.resource(kind, after.json())));
                 dropped.forEach(name -> schedule(new ResourceKey(namespace, name), Duration.ZERO));

@@ -1,13 +1,11 @@
 package io.operatorlib.internal.engine.dryrun;
 
-import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
-import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
-import io.operatorlib.internal.engine.ImperativeReconciler;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,16 +36,16 @@ public final class DryRun {
 
     public DryRun(
             String name,
-            List<Controller<?, ?>> controllers,
+            List<Declarations<?, ?>> controllers,
             CrdRegistration crds,
             EngineSettings settings,
             OperatorEnvironment environment) {
         this.rules = settings.rules();
         this.api = new DryRunKubeApi(environment.kubeApi());
-        List<Controller<?, ?>> recording = new ArrayList<>();
-        for (Controller<?, ?> controller : controllers) {
+        List<Declarations<?, ?>> recording = new ArrayList<>();
+        for (Declarations<?, ?> controller : controllers) {
             // an imperative reconciler has no plan that could be shown
-            if (!(controller.reconciler() instanceof ImperativeReconciler)) {
+            if (!controller.isImperative()) {
                 recording.add(recording(controller));
             }
         }
@@ -59,8 +57,8 @@ public final class DryRun {
                 OperatorEnvironment.of(api, environment.scheduler()).meterRegistry(environment.meterRegistry()));
     }
 
-    private <S, T> Controller<S, T> recording(Controller<S, T> controller) {
-        return DeprecatedTypes.withHandler(controller, (action, seen, context) -> {
+    private <S, T> Declarations<S, T> recording(Declarations<S, T> controller) {
+        return controller.withHandler((action, seen, context) -> {
             synchronized (actions) {
                 actions.add(seen.kind().kind() + " " + seen.resource().key() + ": " + action);
             }

@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine.dryrun;
 
-import io.operatorlib.Controller;
-import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.log.Loggers;
 import java.util.List;
 import org.slf4j.Logger;
@@ -16,13 +15,13 @@ public final class Training {
     private Training() {}
 
     /** In a training run, actions succeed without their handlers, so that the later steps load their classes too. */
-    public static List<Controller<?, ?>> skipActionsIfTraining(List<Controller<?, ?>> controllers) {
+    public static List<Declarations<?, ?>> skipActionsIfTraining(List<Declarations<?, ?>> controllers) {
         if (!Boolean.getBoolean(PROPERTY)) {
             return controllers;
         }
         LOG.warn("external actions are skipped in this training run");
         return controllers.stream()
-                .<Controller<?, ?>>map(each -> DeprecatedTypes.withHandler(each, (action, seen, context) -> {}))
+                .<Declarations<?, ?>>map(each -> each.withHandler((action, seen, context) -> {}))
                 .toList();
     }
 }

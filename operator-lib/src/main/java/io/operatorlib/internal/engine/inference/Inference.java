@@ -1,13 +1,12 @@
 package io.operatorlib.internal.engine.inference;
 
-import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Step;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.plan.PlanRules;
 import io.operatorlib.internal.engine.plan.PlanRun;
 import io.operatorlib.internal.log.Loggers;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -17,7 +16,7 @@ import org.slf4j.Logger;
 public final class Inference<S, T> implements Function<PlanRun<S, T>, PlanRules> {
     private static final Logger LOG = Loggers.get(Inference.class);
 
-    private final Controller<S, T> controller;
+    private final Declarations<S, T> controller;
     private final boolean explicit;
     private final UnaryOperator<Observed<S, T>> removeDeletion;
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -26,7 +25,7 @@ public final class Inference<S, T> implements Function<PlanRun<S, T>, PlanRules>
      * @param explicit whether only {@code Plan.release} removes a finalizer
      * @param removeDeletion gives the same observation of a resource that is not being deleted
      */
-    public Inference(Controller<S, T> controller, boolean explicit, UnaryOperator<Observed<S, T>> removeDeletion) {
+    public Inference(Declarations<S, T> controller, boolean explicit, UnaryOperator<Observed<S, T>> removeDeletion) {
         this.controller = controller;
         this.explicit = explicit;
         this.removeDeletion = removeDeletion;
@@ -37,7 +36,7 @@ public final class Inference<S, T> implements Function<PlanRun<S, T>, PlanRules>
         return new InferredRules<>(run, this);
     }
 
-    Controller<S, T> controller() {
+    Declarations<S, T> controller() {
         return controller;
     }
 
@@ -48,7 +47,8 @@ public final class Inference<S, T> implements Function<PlanRun<S, T>, PlanRules>
     /** The steps that a deleted resource would have if it stayed. If the reconciler does not tell, all steps count as cleanup. */
     List<Step> planWithoutDeletion(Observed<S, T> seen) {
         try {
-            return StepForms.removeGroups(Objects.requireNonNull(controller.reconciler())
+            return StepForms.removeGroups(controller
+                    .reconciler()
                     .reconcile(removeDeletion.apply(seen))
                     .steps());
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {

@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.inference;
 
 import com.google.common.collect.Iterables;
-import io.operatorlib.Controller;
 import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.plan.Node;
 import io.operatorlib.internal.engine.plan.PlanRun;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class PlannedFinalizers {
     }
 
     void checkDeclared() {
-        Controller<?, ?> controller = inference.controller();
+        Declarations<?, ?> controller = inference.controller();
         for (String name : Iterables.concat(kept, released)) {
             if (!controller.finalizers().contains(name)) {
                 throw new IllegalArgumentException("the controller of " + controller.kind()

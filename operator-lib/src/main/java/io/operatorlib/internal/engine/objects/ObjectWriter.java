@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.records.Memory;
 import io.operatorlib.internal.engine.status.StatusDocument;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectWriter {
     private static final KindRef JOBS = BuiltInKinds.of(V1Job.class);
 
-    private final Controller<?, ?> controller;
+    private final Declarations<?, ?> controller;
     private final Codec codec;
     private final Caches caches;
     private final Writer writer;
@@ -52,17 +53,12 @@ public final class ObjectWriter {
     private final StepTargets targets;
     private final Memory memory;
     private final PlanWarnings warnings;
+
+    /** Whether each plan for a deleted resource is that of a {@link Controller#cleanup}. */
     private final boolean declaresCleanup;
 
-    /** @param declaresCleanup whether each plan for a deleted resource is that of a {@link Controller#cleanup} */
-    public ObjectWriter(
-            Controller<?, ?> controller,
-            Codec codec,
-            Caches caches,
-            Writer writer,
-            Memory memory,
-            boolean declaresCleanup) {
-        this.declaresCleanup = declaresCleanup;
+    public ObjectWriter(Declarations<?, ?> controller, Codec codec, Caches caches, Writer writer, Memory memory) {
+        this.declaresCleanup = !controller.cleanups().isEmpty();
         this.controller = controller;
         this.codec = codec;
         this.caches = caches;

@@ -2,15 +2,14 @@ package io.operatorlib.internal.engine.objects;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
-import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.ModelKind;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Selection;
 import io.operatorlib.Step;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.markers.DryRunCreation;
 import io.operatorlib.internal.engine.markers.FinalizerRelease;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -29,23 +28,19 @@ import java.util.stream.Stream;
 
 /** Tells which object a step concerns, and of which kind that is. */
 public final class StepTargets {
-    private final Controller<?, ?> controller;
+    private final Declarations<?, ?> controller;
     private final Caches caches;
     private final Map<Class<?>, KindRef> declared = new HashMap<>();
 
-    StepTargets(Controller<?, ?> controller, Caches caches) {
+    StepTargets(Declarations<?, ?> controller, Caches caches) {
         this.controller = controller;
         this.caches = caches;
-        selections()
+        controller
+                .selections()
                 .forEach(selection -> selection
                         .kind()
                         .filter(ModelKind.class::isInstance)
                         .ifPresent(kind -> declared.put(selection.type(), KindRef.of(kind))));
-    }
-
-    private Stream<Selection<?, ?>> selections() {
-        return Stream.concat(
-                controller.owned().stream(), controller.watched().stream().map(Controller.Watched::selection));
     }
 
     /** A short description of a step that is the same in each attempt, for log, status and metrics. */
@@ -167,7 +162,8 @@ public final class StepTargets {
     private Optional<KindRef> kind(Step.Target target) {
         return Optional.ofNullable(declared.get(target.type()))
                 .or(() -> BuiltInKinds.find(target.type()))
-                .or(() -> selections()
+                .or(() -> controller
+                        .selections()
                         .filter(selection -> selection.type() == (Class<?>) target.type())
                         .map(KindRef::of)
                         .filter(kind -> caches.holding(kind).stream()

@@ -2,13 +2,13 @@ package io.operatorlib.internal.engine.objects;
 
 import com.google.common.primitives.Longs;
 import com.google.gson.JsonObject;
-import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
@@ -39,7 +39,7 @@ public final class VerifiedApplies {
     private final Map<ResourceKey, long[]> last = new ConcurrentHashMap<>();
     private final Map<ResourceKey, Set<Long>> next = new ConcurrentHashMap<>();
 
-    public VerifiedApplies(Controller<?, ?> controller, Caches caches, Writer writer, boolean enabled) {
+    public VerifiedApplies(Declarations<?, ?> controller, Caches caches, Writer writer, boolean enabled) {
         this.caches = caches;
         this.writer = writer;
         // what another controller or a replaced program has applied is taken over at a time that no object shows

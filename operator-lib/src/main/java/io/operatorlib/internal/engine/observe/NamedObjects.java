@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.observe;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Controller;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
@@ -12,6 +11,7 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.Interest;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Watch;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.log.Loggers;
@@ -25,7 +25,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -51,31 +50,14 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
     private final Set<ResourceKey> unreadable = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    /** Carries the function of {@link Controller#references}, because the public relations cannot become more. */
-    public record Names<S, T, V>(Function<Resource<S, T>, Set<ResourceKey>> keys)
-            implements BiPredicate<Resource<S, T>, V> {
-        @Override
-        public boolean test(Resource<S, T> resource, V value) {
-            if (!(value instanceof KubernetesObject object)) {
-                throw new UnsupportedOperationException("only an operator knows the name of a projection");
-            }
-            V1ObjectMeta meta = object.getMetadata();
-            return keys.apply(resource)
-                    .contains(new ResourceKey(
-                            Objects.requireNonNullElse(meta.getNamespace(), ""),
-                            Objects.requireNonNullElse(meta.getName(), "")));
-        }
-    }
-
     NamedObjects(
-            Selection<C, V> selection,
-            Names<S, T, V> names,
+            Watch.ByReference<S, T, C, V> reference,
             ObjectReader reader,
             Caches caches,
             ResourceCache<S, T> resources) {
-        this.selection = selection;
+        this.selection = reference.selection();
         this.selector = WatchSelector.of(selection);
-        this.names = names.keys();
+        this.names = reference.keys();
         this.reader = reader;
         this.caches = caches;
         this.resources = resources;

@@ -2,10 +2,8 @@ package io.operatorlib.internal.engine.observe;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.Controller;
 import io.operatorlib.CustomObject;
 import io.operatorlib.ExternalState;
-import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.ObjectKind;
@@ -19,11 +17,14 @@ import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredPoll;
+import io.operatorlib.internal.engine.declarations.Lookup;
+import io.operatorlib.internal.engine.declarations.Watch;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -42,7 +44,7 @@ import java.util.function.Supplier;
 
 /** Makes observations: what the caches hold for one resource, for its reconciler and its sources of external state. */
 public final class Observer<S, T> {
-    private final Controller<S, T> controller;
+    private final Declarations<S, T> controller;
     private final ObjectReader reader;
     private final Caches caches;
     private final SelectedNamespaces namespaces;
@@ -51,13 +53,12 @@ public final class Observer<S, T> {
     private final Rules rules;
     private final UnownedSecrets secrets;
     private final IncompleteReads incompleteReads;
-    private final List<Controller.Observation<S, T, ?>> polled;
     private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
     private final Map<Class<?>, ReadObjects> reads = new LinkedHashMap<>();
 
     /** @param client reads the objects that resources name */
     public Observer(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             Codec codec,
             Caches caches,
             SelectedNamespaces namespaces,
@@ -72,9 +73,8 @@ public final class Observer<S, T> {
         this.client = client;
         this.scheduler = scheduler;
         this.rules = rules;
-        this.polled = Lookup.findPolled(controller);
         this.secrets = new UnownedSecrets(controller, caches, client);
-        controller.watched().forEach(each -> watched.add(watching(each)));
+        controller.watches().forEach(each -> watched.add(watching(each)));
     }
 
     /** Gives the external state of a resource, by its type. */
@@ -146,15 +146,25 @@ public final class Observer<S, T> {
     }
 
     private void lookUp(Observed.Builder<S, T> builder) {
-        if (polled.size() == controller.observations().size()) {
+        if (controller.lookups().isEmpty()) {
             return;
         }
         Observed<S, T> cached = builder.build();
-        for (Controller.Observation<S, T, ?> each : controller.observations()) {
-            ExternalStateSource<S, T, ?> source = DeprecatedTypes.sourceOf(each);
-            if (source instanceof Lookup<S, T, ?> lookup) {
-                lookup.addTo(builder, cached, client, reader);
+        for (Lookup<S, T, ?> lookup : controller.lookups()) {
+            String namespace = lookup.kind().namespaced() ? cached.meta().namespace() : "";
+            for (String name : findNames(lookup, cached)) {
+                client.find(lookup.kind(), new ResourceKey(namespace, name))
+                        .ifPresent(json ->
+                                builder.lookedUp(reader.object(Selection.of(lookup.type()), StoredObject.of(json))));
             }
+        }
+    }
+
+    private Set<String> findNames(Lookup<S, T, ?> lookup, Observed<S, T> cached) {
+        try {
+            return new TreeSet<>(lookup.names().apply(cached));
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+            throw UndecodableException.ofNames(lookup.kind().kind(), e);
         }
     }
 
@@ -205,17 +215,18 @@ public final class Observer<S, T> {
     }
 
     /** Reads external state, or objects that the resource names. */
-    @SuppressWarnings("unchecked") // a controller's sources are for its own resources
-    public Polled poll(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) throws Exception {
-        ExternalStateSource<S, T, ?> source = DeprecatedTypes.sourceOf(observation);
-        if (source instanceof PodPoll<S, T, ?> pods) {
-            return Polled.answer(pods.source().poll(seen, client.podsForPoll()));
+    public Polled poll(DeclaredPoll<S, T> poll, Observed<S, T> seen) throws Exception {
+        if (poll.source() instanceof DeclaredPoll.State<S, T> state) {
+            return Polled.answer(state.function().poll(seen));
         }
-        if (!(source instanceof ReferencedObjects<?, ?, ?, ?> referenced)) {
-            return Polled.answer(source.poll(seen));
+        if (poll.source() instanceof DeclaredPoll.PodState<S, T> pods) {
+            return Polled.answer(pods.function().poll(seen, client.podsForPoll()));
         }
-        ReadObjects objects = Objects.requireNonNull(reads.get(observation.type()), "followReads was called");
-        Polled polled = ((ReferencedObjects<S, T, ?, ?>) referenced).read(seen, objects, reader.codec());
+        if (!(poll.source() instanceof DeclaredPoll.Reads<S, T, ?> source)) {
+            throw new IllegalArgumentException("external objects are listed by their system");
+        }
+        ReadObjects objects = Objects.requireNonNull(reads.get(poll.type()), "followReads was called");
+        Polled polled = ReferencedObjects.read(source, seen, objects, reader.codec());
         if (selected(seen.resource().key()).isEmpty()) {
             objects.asked(seen.resource().key(), Set.of());
         }
@@ -224,8 +235,8 @@ public final class Observer<S, T> {
 
     /** Reports each resource and type of state whose poll has read an object that has changed since. Called once, before any poll. */
     public void followReads(BiConsumer<ResourceKey, Class<?>> changed) {
-        for (Controller.Observation<S, T, ?> each : controller.observations()) {
-            if (DeprecatedTypes.sourceOf(each) instanceof ReferencedObjects<?, ?, ?, ?> objects) {
+        for (DeclaredPoll<S, T> each : controller.polls()) {
+            if (each.source() instanceof DeclaredPoll.Reads<S, T, ?> objects) {
                 Consumer<ResourceKey> poll = key -> changed.accept(key, each.type());
                 reads.put(each.type(), new ReadObjects(objects.kind(), client, caches, scheduler, poll));
             }
@@ -271,7 +282,9 @@ public final class Observer<S, T> {
                 .nonce(scheduler.random().nextLong());
         controller.owned().forEach(selection -> addOwned(builder, selection, stored, whole));
         watched.forEach(objects -> addWatched(builder, objects, resource, stored));
-        polled.forEach(observed -> addExternalState(builder, observed.type(), states.of(stored, observed.type())));
+        controller
+                .polls()
+                .forEach(observed -> addExternalState(builder, observed.type(), states.of(stored, observed.type())));
         return builder;
     }
 
@@ -353,11 +366,10 @@ public final class Observer<S, T> {
         return watched.stream().mapToInt(RelatedObjects::unreadable).sum();
     }
 
-    private <C extends KubernetesObject, V> RelatedObjects<S, T, C, V> watching(Controller.Watched<S, T, C, V> each) {
+    private <C extends KubernetesObject, V> RelatedObjects<S, T, C, V> watching(Watch<S, T, C, V> each) {
         var resources = new ResourceCache<>(controller.kind(), caches, reader);
-        return each.relation() instanceof Controller.Relation.Concerns<S, T, V> concerns
-                        && concerns.test() instanceof NamedObjects.Names<S, T, V> names
-                ? new NamedObjects<>(each.selection(), names, reader, caches, resources)
+        return each instanceof Watch.ByReference<S, T, C, V> reference
+                ? new NamedObjects<>(reference, reader, caches, resources)
                 : new WatchedObjects<>(each, reader, caches, resources);
     }
 

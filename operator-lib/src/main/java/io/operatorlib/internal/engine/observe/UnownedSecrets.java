@@ -1,11 +1,11 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.Remembered;
@@ -32,7 +32,7 @@ public final class UnownedSecrets {
     private final KubeClient client;
     private final KeyIndex index = new KeyIndex();
 
-    UnownedSecrets(Controller<?, ?> controller, Caches caches, KubeClient client) {
+    UnownedSecrets(Declarations<?, ?> controller, Caches caches, KubeClient client) {
         this.selectors = selectors(controller);
         this.caches = caches;
         this.client = client;
@@ -43,7 +43,7 @@ public final class UnownedSecrets {
     }
 
     /** The selections of Secrets that a controller owns. */
-    public static List<WatchSelector> selectors(Controller<?, ?> controller) {
+    public static List<WatchSelector> selectors(Declarations<?, ?> controller) {
         return controller.owned().stream()
                 .map(WatchSelector::of)
                 .filter(selector -> isSecret(selector.kind()))

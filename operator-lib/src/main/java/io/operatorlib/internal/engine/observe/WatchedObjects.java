@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.observe;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.Controller;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
@@ -12,6 +11,7 @@ import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.Contents;
 import io.operatorlib.internal.engine.caches.Interest;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Watch;
 import io.operatorlib.internal.engine.observe.UnreadableObject.Sign;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
@@ -51,7 +51,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
     /** After this time, the objects are requested one by one. */
     private static final Duration LIST_WAIT = Duration.ofSeconds(30);
 
-    private final Controller.Watched<S, T, C, V> watched;
+    private final Watch<S, T, C, V> watched;
     private final WatchSelector selector;
     private final ObjectReader reader;
     private final Caches caches;
@@ -61,14 +61,13 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
     private final @Nullable PredicateIndex<S, T, C, V> answers; // with a predicate
     private final Map<ResourceKey, UnreadableObject> unreadable = new ConcurrentSkipListMap<>();
 
-    WatchedObjects(
-            Controller.Watched<S, T, C, V> watched, ObjectReader reader, Caches caches, ResourceCache<S, T> resources) {
+    WatchedObjects(Watch<S, T, C, V> watched, ObjectReader reader, Caches caches, ResourceCache<S, T> resources) {
         this.watched = watched;
         this.selector = WatchSelector.of(watched.selection());
         this.reader = reader;
         this.caches = caches;
         this.resources = resources;
-        this.answers = watched.relation() instanceof Controller.Relation.Concerns<S, T, V> concerns
+        this.answers = watched instanceof Watch.ByPredicate<S, T, C, V> concerns
                 ? new PredicateIndex<>(watched.selection(), concerns.test(), reader, caches, resources)
                 : null;
     }
@@ -234,7 +233,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
 
     private Set<ResourceKey> map(V object, ResourceKey key) {
         try {
-            return watched.relation() instanceof Controller.Relation.Mapper<S, T, V> mapper
+            return watched instanceof Watch.ByMapper<S, T, C, V> mapper
                     ? Set.copyOf(Objects.requireNonNull(mapper.keys().apply(object), "it returned null"))
                     : Set.of();
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
@@ -244,7 +243,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
 
     private boolean test(Resource<S, T> resource, V object, ResourceKey key) {
         try {
-            return watched.relation() instanceof Controller.Relation.Concerns<S, T, V> concerns
+            return watched instanceof Watch.ByPredicate<S, T, C, V> concerns
                     && concerns.test().test(resource, object);
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             throw new UndecodableException(title(key), "predicate", e);

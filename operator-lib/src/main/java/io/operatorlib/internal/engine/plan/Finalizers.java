@@ -1,12 +1,13 @@
 package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
@@ -22,13 +23,13 @@ import java.util.stream.Stream;
 
 /** Stores and removes the finalizers that a controller declares. Those of others are never changed. */
 public final class Finalizers<S, T> {
-    private final Controller<S, T> controller;
+    private final Declarations<S, T> controller;
     private final List<DeclaredCleanup<S, T>> cleanups;
     private final Writer writer;
 
-    Finalizers(Controller<S, T> controller, List<DeclaredCleanup<S, T>> cleanups, Writer writer) {
+    Finalizers(Declarations<S, T> controller, Writer writer) {
         this.controller = controller;
-        this.cleanups = cleanups;
+        this.cleanups = controller.cleanups();
         this.writer = writer;
     }
 

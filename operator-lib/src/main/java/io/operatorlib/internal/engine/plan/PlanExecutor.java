@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.plan;
 
-import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
@@ -14,6 +13,8 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.records.InheritedValues;
@@ -25,7 +26,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,8 +71,7 @@ public final class PlanExecutor<S, T> {
      * @param sparesCustomKinds whether custom resources are pruned only by a step that names their kind
      */
     public PlanExecutor(
-            Controller<S, T> controller,
-            List<DeclaredCleanup<S, T>> cleanups,
+            Declarations<S, T> controller,
             StepRunner<S, T> runner,
             ActionListener listener,
             Scheduler scheduler,
@@ -80,14 +79,14 @@ public final class PlanExecutor<S, T> {
             Optional<Function<PlanRun<S, T>, PlanRules>> inference,
             boolean sparesCustomKinds) {
         ObjectWriter objects = runner.objects();
-        this.reconciler = Objects.requireNonNull(controller.reconciler());
+        this.reconciler = controller.reconciler();
         this.inference = inference;
         this.services = new PlanRun.Services<>(
                 controller,
                 runner,
                 new Pruner(controller, objects, sparesCustomKinds),
                 new ChildRecords(KindRef.of(controller.kind()), objects),
-                new Finalizers<>(controller, cleanups, objects.writer()),
+                new Finalizers<>(controller, objects.writer()),
                 listener,
                 scheduler,
                 applyThreads);

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.plan;
 
-import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.Step;
@@ -10,6 +9,7 @@ import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepListener;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -47,7 +47,7 @@ public final class PlanRun<S, T> {
 
     /** What all runs of a controller share. */
     record Services<S, T>(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             StepRunner<S, T> runner,
             Pruner pruner,
             ChildRecords records,

@@ -3,7 +3,6 @@ package io.operatorlib.internal.engine.plan;
 import com.google.common.base.Suppliers;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Meta;
 import io.operatorlib.ObjectKind;
@@ -15,6 +14,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
@@ -70,7 +70,7 @@ public final class Pruner {
     private static final String UNWATCHED = "child";
     private static final Logger LOG = Loggers.get(Pruner.class);
 
-    private final Controller<?, ?> controller;
+    private final Declarations<?, ?> controller;
     private final KindRef primary;
     private final ObjectWriter objects;
     private final Caches caches;
@@ -87,7 +87,7 @@ public final class Pruner {
     }
 
     /** @param explicit whether custom resources are pruned only if the step names their kind */
-    Pruner(Controller<?, ?> controller, ObjectWriter objects, boolean explicit) {
+    Pruner(Declarations<?, ?> controller, ObjectWriter objects, boolean explicit) {
         this.controller = controller;
         this.primary = KindRef.of(controller.kind());
         this.objects = objects;

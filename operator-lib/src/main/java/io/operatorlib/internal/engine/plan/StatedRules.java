@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.plan;
 
 import io.operatorlib.Defaults;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.secrets.SecretRotation;
 import java.util.HashSet;
 import java.util.List;

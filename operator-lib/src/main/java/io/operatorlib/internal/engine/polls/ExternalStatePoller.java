@@ -1,16 +1,15 @@
 package io.operatorlib.internal.engine.polls;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.attempt.StepListener;
-import io.operatorlib.internal.engine.observe.Lookup;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -58,12 +57,12 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     private static final Duration IDLE_WAIT = Duration.ofHours(1);
 
-    private final Map<Class<?>, Controller.Observation<S, T, ?>> observations = new LinkedHashMap<>();
+    private final Map<Class<?>, DeclaredPoll<S, T>> polls = new LinkedHashMap<>();
 
     /** The types of state that external actions can change: all but objects of Kubernetes. */
     private final Set<Class<?>> changeable = new LinkedHashSet<>();
 
-    private final Controller<S, T> controller;
+    private final Declarations<S, T> controller;
     private final Scheduler scheduler;
     private final Observer<S, T> observer;
     private final ManagedSystems<S, T> systems;
@@ -78,7 +77,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** @param retries the delays after failed polls; empty if those keep their interval */
     public ExternalStatePoller(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             Scheduler scheduler,
             Observer<S, T> observer,
             ManagedSystems<S, T> systems,
@@ -89,10 +88,10 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             Optional<Backoff> retries) {
         this.monitor = monitor;
         this.table = new ExternalStateTable(retries, this::report);
-        Lookup.findPolled(controller).forEach(observation -> {
-            observations.put(observation.type(), observation);
-            if (!(DeprecatedTypes.sourceOf(observation) instanceof ReferencedObjects<?, ?, ?, ?>)) {
-                changeable.add(observation.type());
+        controller.polls().forEach(declared -> {
+            polls.put(declared.type(), declared);
+            if (!declared.readsObjects()) {
+                changeable.add(declared.type());
             }
         });
         this.controller = controller;
@@ -107,7 +106,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** @param threads makes the thread that schedules the polls */
     public Optional<Scheduler.Task> start(Scheduler threads, String name) {
-        return observations.isEmpty() ? Optional.empty() : Optional.of(threads.fork(name, this::run));
+        return polls.isEmpty() ? Optional.empty() : Optional.of(threads.fork(name, this::run));
     }
 
     public void stop() {
@@ -120,7 +119,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     public Map<String, ExternalState<?>> shown(ResourceKey key) {
         var states = new LinkedHashMap<String, ExternalState<?>>();
         Optional<StoredObject> resource = observer.selected(key);
-        for (Class<?> type : observations.keySet()) {
+        for (Class<?> type : polls.keySet()) {
             Polled polled = resource.map(stored -> shown(stored, type)).orElse(Polled.NOT_YET);
             states.put(type.getSimpleName(), polled.state());
         }
@@ -139,7 +138,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** Polls again what may depend on a change of a resource, other than one of its status. */
     public void resourceChanged(StoredObject before, StoredObject after) {
-        if (observations.isEmpty()) {
+        if (polls.isEmpty()) {
             return;
         }
         long now = scheduler.nanoTime();
@@ -164,7 +163,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** Repeats the failed polls of a resource, and hastens the listings that its next plan needs, because an object that it owns or watches has changed. */
     public void objectChanged(ResourceKey key) {
-        if (!observations.isEmpty()) {
+        if (!polls.isEmpty()) {
             long now = scheduler.nanoTime();
             allSlots(key).forEach(slot -> table.retryIfFailed(slot, now));
             allSlots(key)
@@ -176,7 +175,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** How long a reconcile should still wait for the polls after an edit. The end of each of them triggers a reconcile. */
     public Duration awaitedAfterEdit(ResourceKey key) {
-        if (observations.isEmpty()) {
+        if (polls.isEmpty()) {
             return Duration.ZERO;
         }
         long now = scheduler.nanoTime();
@@ -187,12 +186,12 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     }
 
     private Stream<Slot> allSlots(ResourceKey key) {
-        return observations.keySet().stream().map(type -> new Slot(key, type));
+        return polls.keySet().stream().map(type -> new Slot(key, type));
     }
 
     public void track(ResourceKey key) {
         long now = scheduler.nanoTime();
-        observations.forEach((type, observation) -> table.track(new Slot(key, type), observation.deadline(), now));
+        polls.forEach((type, declared) -> table.track(new Slot(key, type), declared.deadline(), now));
         gate.open();
     }
 
@@ -203,13 +202,13 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
      */
     public boolean refresh(ResourceKey key) {
         long soon = scheduler.nanoTime() + SHORTEST_INTERVAL.toNanos();
-        observations.keySet().forEach(type -> table.refresh(new Slot(key, type), soon));
+        polls.keySet().forEach(type -> table.refresh(new Slot(key, type), soon));
         gate.open();
-        return !observations.isEmpty();
+        return !polls.isEmpty();
     }
 
     public void forget(ResourceKey key) {
-        observations.keySet().forEach(type -> table.forget(new Slot(key, type)));
+        polls.keySet().forEach(type -> table.forget(new Slot(key, type)));
         repeatedActions.forget(key);
         monitor.forget(key);
         systems.forget(key);
@@ -279,14 +278,14 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** Sets the polling intervals for the current observation. */
     public void pace(Observed<S, T> seen) {
-        if (observations.isEmpty()) {
+        if (polls.isEmpty()) {
             return;
         }
         long now = scheduler.nanoTime();
-        observations.forEach((type, observation) -> {
+        polls.forEach((type, declared) -> {
             var slot = new Slot(seen.resource().key(), type);
-            table.track(slot, observation.deadline(), now); // its namespace may have been selected only now
-            table.pace(slot, interval(observation, seen), now);
+            table.track(slot, declared.deadline(), now); // its namespace may have been selected only now
+            table.pace(slot, interval(declared, seen), now);
         });
         gate.open();
     }
@@ -352,14 +351,14 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     /** Objects that a resource names are read first, because they often have the credentials for an external system. */
     private boolean awaitsReads(Slot slot, StoredObject resource) {
         return changeable.contains(slot.type())
-                && observations.keySet().stream()
+                && polls.keySet().stream()
                         .anyMatch(type -> !changeable.contains(type)
                                 && shown(resource, type).isPending());
     }
 
     private void poll(Poll poll, StoredObject resource) {
         Slot slot = poll.slot();
-        var observation = Objects.requireNonNull(observations.get(slot.type()), "a slot has a source");
+        var declared = Objects.requireNonNull(polls.get(slot.type()), "a slot has a source");
         poll.sees(resource.specFingerprint());
         @Nullable Observed<S, T> seen = null;
         Polled state;
@@ -368,7 +367,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
             state = kind.isPresent()
                     ? Polled.answer(kind.get().list(seen, wait -> table.extend(poll, wait)))
-                    : observer.poll(observation, seen);
+                    : observer.poll(declared, seen);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             state = Polled.failed("interrupted", Cause.Type.SOURCE_FAILED);
@@ -376,7 +375,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             state = Polled.failed(Cause.Type.SOURCE_FAILED, e);
         }
         reportException(slot, state.cause(), seen);
-        Duration interval = seen == null ? RETRY_INTERVAL : interval(observation, seen);
+        Duration interval = seen == null ? RETRY_INTERVAL : interval(declared, seen);
         if (scheduler instanceof StepListener listener && changeable.contains(slot.type())) {
             listener.polled(controller.kind().kind() + " " + slot.key(), slot.type(), state.state(), interval);
         }
@@ -441,16 +440,16 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         }
     }
 
-    private Duration interval(Controller.Observation<S, T, ?> observation, Observed<S, T> seen) {
+    private Duration interval(DeclaredPoll<S, T> declared, Observed<S, T> seen) {
         try {
-            Duration interval = systems.find(observation.type())
+            Duration interval = systems.find(declared.type())
                     .map(ManagedKind::interval)
-                    .orElseGet(() -> observation.interval().apply(seen));
+                    .orElseGet(() -> declared.interval().apply(seen));
             return interval.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : interval;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             LOG.warn(
                     "the polling interval could not be determined fact={}",
-                    observation.type().getSimpleName(),
+                    declared.type().getSimpleName(),
                     e);
             return RETRY_INTERVAL;
         }

@@ -4,10 +4,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
-import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.observe.Lookup;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.internal.log.Loggers;
@@ -31,11 +31,11 @@ public final class PollMonitor {
     private final Map<Class<?>, Set<ResourceKey>> failing = new HashMap<>();
     private final List<Gauge> gauges = new ArrayList<>();
 
-    public PollMonitor(Controller<?, ?> polling, MeterRegistry meters, boolean expectsFailures) {
+    public PollMonitor(Declarations<?, ?> polling, MeterRegistry meters, boolean expectsFailures) {
         this.meters = meters;
         this.controller = Tags.of("controller", polling.kind().kind().toLowerCase(Locale.ROOT));
         this.expectsFailures = expectsFailures;
-        for (Controller.Observation<?, ?, ?> poll : Lookup.findPolled(polling)) {
+        for (DeclaredPoll<?, ?> poll : polling.polls()) {
             Set<ResourceKey> resources = ConcurrentHashMap.newKeySet();
             failing.put(poll.type(), resources);
             counter(poll.type(), "error"); // a rate needs the zero before the first failure

@@ -3,7 +3,6 @@ package io.operatorlib.internal.engine.secrets;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Controller;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
@@ -16,10 +15,11 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.SecretNeed;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
-import io.operatorlib.internal.engine.observe.SecretNeeds;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.engine.write.DesiredObject;
@@ -73,7 +73,7 @@ public final class SecretGenerator<S, T> {
     private final EarlierVolumes volumes;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    public SecretGenerator(Controller<S, T> controller, ObjectWriter objects, Supplier<RandomGenerator> random) {
+    public SecretGenerator(Declarations<S, T> controller, ObjectWriter objects, Supplier<RandomGenerator> random) {
         this.objects = objects;
         this.caches = objects.caches();
         this.writer = objects.writer();
@@ -379,7 +379,7 @@ public final class SecretGenerator<S, T> {
                                 + Json.list(live, "metadata", "finalizers")
                                 + (Json.list(live, "metadata", "finalizers")
                                                 .toString()
-                                                .contains(SecretNeeds.FINALIZER_PREFIX)
+                                                .contains(SecretNeed.FINALIZER_PREFIX)
                                         ? ". A cleanup needs it: save its values, remove that finalizer, and create it again"
                                         : ""));
             }

@@ -3,10 +3,10 @@ package io.operatorlib.internal.engine.shard;
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -52,7 +52,7 @@ public final class CleanupMarks {
     public CleanupMarks(
             String operator,
             Map<String, String> labels,
-            List<Controller<?, ?>> controllers,
+            List<Declarations<?, ?>> controllers,
             Caches caches,
             KubeClient client) {
         this.operator = operator;
@@ -64,7 +64,7 @@ public final class CleanupMarks {
                                 .collect(Collectors.joining(",", operator + ",", ""));
         this.caches = caches;
         this.client = client;
-        for (Controller<?, ?> controller : controllers) {
+        for (Declarations<?, ?> controller : controllers) {
             if (controller.kind().namespaced() && !controller.finalizers().isEmpty()) {
                 finalizers
                         .computeIfAbsent(KindRef.of(controller.kind()), any -> new TreeSet<>())

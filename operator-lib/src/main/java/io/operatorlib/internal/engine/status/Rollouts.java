@@ -1,11 +1,11 @@
 package io.operatorlib.internal.engine.status;
 
-import io.operatorlib.Controller;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -28,7 +28,7 @@ final class Rollouts {
     private final Caches caches;
     private final List<WatchSelector> owned;
 
-    Rollouts(Controller<?, ?> controller, Caches caches) {
+    Rollouts(Declarations<?, ?> controller, Caches caches) {
         this.caches = caches;
         this.owned = controller.owned().stream().map(WatchSelector::of).toList();
     }

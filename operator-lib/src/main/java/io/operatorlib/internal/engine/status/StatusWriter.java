@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.status;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
@@ -14,6 +13,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.fields.AdoptedFields;
 import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.engine.observe.Snapshot;
@@ -81,7 +81,7 @@ public final class StatusWriter<S, T> {
     private final Map<ResourceKey, String> overwritten = new ConcurrentHashMap<>();
 
     public StatusWriter(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             StatusForm form,
             Codec codec,
             Caches caches,

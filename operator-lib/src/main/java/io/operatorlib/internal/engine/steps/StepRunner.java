@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.steps;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Step;
@@ -11,6 +10,7 @@ import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.markers.DryRunCreation;
 import io.operatorlib.internal.engine.markers.ExternalApply;
 import io.operatorlib.internal.engine.markers.ExternalPrune;
@@ -51,12 +51,12 @@ public final class StepRunner<S, T> {
     private final WorkloadApplier<S, T> workloads;
 
     public StepRunner(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             Codec codec,
             ObjectWriter objects,
             VerifiedApplies verified,
             Scheduler scheduler) {
-        this.handlers = DeprecatedTypes.handlersOf(controller);
+        this.handlers = controller.handlers();
         this.codec = codec;
         this.objects = objects;
         this.writer = objects.writer();

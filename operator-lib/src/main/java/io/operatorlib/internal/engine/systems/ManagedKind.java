@@ -11,7 +11,9 @@ import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.observe.NeededSecret;
+import io.operatorlib.internal.engine.declarations.DeclaredPoll;
+import io.operatorlib.internal.engine.declarations.NeededSecret;
+import io.operatorlib.internal.engine.declarations.SystemSettings;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Map;
@@ -49,14 +51,14 @@ public final class ManagedKind<S, T, D> {
     }
 
     ManagedKind(
-            DeclaredListing<S, T, D> listing,
+            DeclaredPoll.ExternalObjects<S, T, D> listing,
             CallPacer pacer,
             Scheduler scheduler,
             Function<ResourceKey, Optional<Meta>> current) {
         this.current = current;
         this.system = listing.system();
-        this.kind = listing.declared().kind();
-        this.client = listing.declared().client();
+        this.kind = listing.kind();
+        this.client = listing.client();
         this.pacer = pacer;
         this.scheduler = scheduler;
         pacer.limit(system.gap());

@@ -2,12 +2,13 @@ package io.operatorlib.internal.engine.systems;
 
 import com.google.common.base.Suppliers;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.engine.attempt.MissingAnswers;
+import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.spi.Scheduler;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /** The kinds of external objects of one running controller. */
 public final class ManagedSystems<S, T> {
-    private final Controller<S, T> controller;
+    private final Declarations<S, T> controller;
     private final List<String> cleanups;
     private final Map<Class<?>, ManagedKind<S, T, ?>> kinds = new LinkedHashMap<>();
 
@@ -31,16 +32,16 @@ public final class ManagedSystems<S, T> {
      * @param cleanups the finalizers of the ordinary cleanups that the operator has for the controller's kind
      */
     public ManagedSystems(
-            Controller<S, T> controller,
+            Declarations<S, T> controller,
             Function<String, CallPacer> pacers,
             Scheduler scheduler,
             Observer<S, T> observer,
             List<String> cleanups) {
         this.cleanups = cleanups;
         this.controller = controller;
-        for (DeclaredListing<S, T, ?> listing : DeclaredListing.findAll(controller)) {
+        for (DeclaredPoll.ExternalObjects<S, T, ?> listing : controller.externalKinds()) {
             kinds.put(
-                    listing.declared().kind().type(),
+                    listing.kind().type(),
                     new ManagedKind<>(listing, pacers.apply(listing.system().name()), scheduler, observer::meta));
         }
     }
@@ -110,7 +111,7 @@ public final class ManagedSystems<S, T> {
     }
 
     private List<V1Secret> findSecrets(Observed<S, T> seen) {
-        boolean watches = controller.watched().stream()
+        boolean watches = controller.watches().stream()
                 .anyMatch(each -> each.selection().seenAs().equals(V1Secret.class));
         boolean owns =
                 controller.owned().stream().anyMatch(each -> each.seenAs().equals(V1Secret.class));

@@ -5,7 +5,7 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.RetryAfterException;
-import io.operatorlib.internal.engine.observe.NeededSecret;
+import io.operatorlib.internal.engine.declarations.NeededSecret;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

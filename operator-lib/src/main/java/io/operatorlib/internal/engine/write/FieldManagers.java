@@ -2,8 +2,8 @@ package io.operatorlib.internal.engine.write;
 
 import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
-import io.operatorlib.Controller;
 import io.operatorlib.Meta;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.fields.Adoption;
 import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.formats.ChildRecord;
@@ -61,18 +61,15 @@ public final class FieldManagers {
     private final Map<KindRef, OwnerlessObjects> ownerless = new HashMap<>();
     private @Nullable Long waitingSince;
 
-    /**
-     * @param names the name of each controller; empty where it has none
-     * @param adoptions what each controller takes over from other programs
-     */
-    public FieldManagers(
-            String operator, List<Controller<?, ?>> controllers, List<String> names, List<Adoption> adoptions) {
+    /** @param adoptions what each controller takes over from other programs */
+    public FieldManagers(String operator, List<Declarations<?, ?>> controllers, List<Adoption> adoptions) {
         this.adoptions = List.copyOf(adoptions);
         this.operator = Texts.shortened(operator, LONGEST);
         this.kinds = controllers.stream()
                 .map(controller -> KindRef.of(controller.kind()))
                 .toList();
         this.prefix = Texts.shortened(operator, LONGEST_PREFIX) + "/";
+        List<String> names = controllers.stream().map(Declarations::name).toList();
         List<String> given = Streams.zip(kinds.stream(), names.stream(), ChildRecord::identify)
                 .toList();
         for (int i = 0; i < kinds.size(); i++) {
@@ -96,7 +93,7 @@ public final class FieldManagers {
 
     /** Refuses to adopt the operator's own fields: each apply would undo the patches, and the other controllers' applies. */
     public static void checkForeign(String operator, Adoption adoption) {
-        var own = new FieldManagers(operator, List.of(), List.of(), List.of());
+        var own = new FieldManagers(operator, List.of(), List.of());
         for (String manager : adoption.managers()) {
             if (own.ours(manager)) {
                 throw new IllegalStateException("the field manager " + manager + " counts as " + operator

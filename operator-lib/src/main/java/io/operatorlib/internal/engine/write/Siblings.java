@@ -1,8 +1,8 @@
 package io.operatorlib.internal.engine.write;
 
-import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * <p><b>Limits.</b> One entry for each child of each resource, and none if the kind has one controller.
  */
 public final class Siblings {
-    private final Map<String, Controller<?, ?>> controllers = new LinkedHashMap<>();
+    private final Map<String, Declarations<?, ?>> controllers = new LinkedHashMap<>();
     private final Map<ResourceKey, Map<String, View>> views = new HashMap<>();
 
     /** The controller that uses each key of a recorded action. */
@@ -53,7 +53,7 @@ public final class Siblings {
             Set<ObjectRef> unwanted) {}
 
     /** Adds a controller by its field manager, before any of them starts. */
-    void add(String applier, Controller<?, ?> controller) {
+    void add(String applier, Declarations<?, ?> controller) {
         controllers.put(applier, controller);
     }
 
@@ -162,7 +162,7 @@ public final class Siblings {
         }
     }
 
-    private static boolean owns(Controller<?, ?> controller, KindRef kind) {
+    private static boolean owns(Declarations<?, ?> controller, KindRef kind) {
         return controller.owned().stream().map(KindRef::of).anyMatch(kind::equals);
     }
 

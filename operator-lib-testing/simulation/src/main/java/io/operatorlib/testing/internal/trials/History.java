@@ -2,7 +2,7 @@ package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.observe.SecretNeeds;
+import io.operatorlib.internal.engine.declarations.SecretNeed;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
@@ -179,7 +179,7 @@ public final class History {
     private static List<String> listCleanups(JsonObject object) {
         return Json.list(object, "metadata", "finalizers").stream()
                 .map(JsonElement::getAsString)
-                .filter(name -> !name.startsWith(SecretNeeds.FINALIZER_PREFIX))
+                .filter(name -> !name.startsWith(SecretNeed.FINALIZER_PREFIX))
                 .toList();
     }
 

@@ -23,6 +23,7 @@ import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.RequiredPermissions;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.ApiFault;
@@ -117,7 +118,10 @@ class AccessTest {
                 var check = new AccessCheck(
                         ports.kubeApi(),
                         ports.scheduler(),
-                        RequiredPermissions.of(List.of(Crd.hub(World.GREETING)), CrdPolicy.APPLY, List.of(CONTROLLER)),
+                        RequiredPermissions.of(
+                                List.of(Crd.hub(World.GREETING)),
+                                CrdPolicy.APPLY,
+                                List.of(Declarations.of(CONTROLLER))),
                         List.of(),
                         false);
                 checks.add(check);

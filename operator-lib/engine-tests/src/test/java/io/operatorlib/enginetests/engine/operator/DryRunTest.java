@@ -16,6 +16,7 @@ import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;
@@ -157,7 +158,7 @@ class DryRunTest {
                 ports -> ports.scheduler().fork("dry-run", () -> {
                     var controller = Controller.of(kind).reconcile(seen -> planSlowly(ports.scheduler()));
                     try {
-                        new DryRun("greeter", List.of(controller), crds, settings, ports.environment())
+                        new DryRun("greeter", List.of(Declarations.of(controller)), crds, settings, ports.environment())
                                 .print(output::append);
                     } catch (InterruptedException | IllegalStateException e) {
                         output.append(e);

@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.crds.migration;
 
-import io.operatorlib.Controller;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -22,7 +22,7 @@ import java.util.function.Function;
  * @param namespaces empty for all
  */
 public record MigrationScope(
-        List<Controller<?, ?>> controllers,
+        List<Declarations<?, ?>> controllers,
         List<String> namespaces,
         Map<String, String> namespaceLabels,
         Function<KindRef, Optional<Conversion<?, ?>>> conversions) {
@@ -50,9 +50,8 @@ public record MigrationScope(
     /** The lists of the objects that resources of a kind may own. */
     List<ListQuery> children(KindRef kind, List<String> watched) {
         var selectors = new LinkedHashSet<WatchSelector>();
-        for (Controller<?, ?> controller : controllersOf(kind)) {
-            controller.owned().forEach(owned -> selectors.add(WatchSelector.of(owned)));
-            controller.watched().forEach(other -> selectors.add(WatchSelector.of(other.selection())));
+        for (Declarations<?, ?> controller : controllersOf(kind)) {
+            controller.selections().map(WatchSelector::of).forEach(selectors::add);
         }
         return selectors.stream()
                 .filter(selector -> selector.kind().namespaced() || !kind.namespaced())
@@ -66,7 +65,7 @@ public record MigrationScope(
         return conversions.apply(hub);
     }
 
-    private List<Controller<?, ?>> controllersOf(KindRef kind) {
+    private List<Declarations<?, ?>> controllersOf(KindRef kind) {
         return controllers.stream()
                 .filter(controller -> controller.kind().group().equals(kind.group())
                         && controller.kind().kind().equals(kind.kind()))

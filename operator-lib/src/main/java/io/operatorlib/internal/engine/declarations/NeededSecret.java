@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.observe;
+package io.operatorlib.internal.engine.declarations;
 
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;

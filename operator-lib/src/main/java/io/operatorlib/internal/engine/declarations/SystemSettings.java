@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.systems;
+package io.operatorlib.internal.engine.declarations;
 
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine;
+package io.operatorlib.internal.engine.declarations;
 
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;

@@ -7,6 +7,7 @@ import com.example.WebsiteOperator.WebsiteSpec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.testing.PlannedSteps;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ class WebsiteReconcilerTest {
     @Test
     void aNewWebsiteGetsAPageAWebServerAndAService() {
         var seen = Observed.of(WebsiteOperator.KIND, "default", "hello", new WebsiteSpec("Hello", "It works."))
+                .defaults(Defaults.V0_4)
                 .build();
 
         var plan = WebsiteOperator.reconcile(seen);

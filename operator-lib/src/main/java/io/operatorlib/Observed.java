@@ -5,9 +5,11 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
+import io.operatorlib.internal.engine.systems.Listing;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -86,10 +88,12 @@ public final class Observed<S, T> {
 
     /**
      * Builds an observation of a resource that was just created, for tests of reconcilers. What the test does not add is
-     * missing: there are no other objects, and the state of external systems is not known yet.
+     * missing: there are no other objects, and the state of external systems is not known yet. Select the same
+     * {@linkplain Builder#defaults rules} as in your operator.
      *
      * <pre>{@code
      * var seen = Observed.of(SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
+     *         .defaults(Defaults.V0_4)
      *         .watched(V1ConfigMap.class, List.of(pages))
      *         .build();
      * }</pre>
@@ -499,6 +503,19 @@ public final class Observed<S, T> {
                             : ExternalState.pending(NOT_POLLED));
         }
 
+        /**
+         * Sets the resource's objects of an external kind, by their names, for {@link ExternalKind#find}.
+         *
+         * <pre>{@code
+         * builder.externalObjects(QUEUE, Map.of("orders", new Queue(3)))
+         * }</pre>
+         */
+        public <D> Builder<S, T> externalObjects(ExternalKind<D> type, Map<String, D> objects) {
+            externalStates.put(type.type(), ExternalState.known(new Listing(objects)));
+            causes.remove(type.type());
+            return this;
+        }
+
         /** Marks the resource as being deleted. */
         public Builder<S, T> deleting() {
             resource = withMeta(resource, resource.meta().annotations(), now);
@@ -535,9 +552,8 @@ public final class Observed<S, T> {
         }
 
         /**
-         * Sets the rules of the operator. The engine calls this; a unit test does not need to.
-         *
-         * @hidden
+         * Selects the rules. Pass the same constant as to {@link Operator#defaults}, or a {@link Rollout} can plan other steps in
+         * your test than in production. Without this call you get {@link Defaults#V0_2}, as an operator does.
          */
         public Builder<S, T> defaults(Defaults rules) {
             this.rules = Rules.of(rules);

@@ -1,14 +1,17 @@
 package com.example.database;
 
+import static com.example.database.DatabaseOperator.CATALOG;
 import static com.example.database.DatabaseOperator.DATABASE;
 import static com.example.database.DatabaseOperator.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.database.DatabaseOperator.Catalog;
 import com.example.database.DatabaseOperator.DatabaseSpec;
+import com.example.database.DatabaseOperator.DatabaseStatus;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
@@ -23,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,27 +48,64 @@ class DatabaseOperatorTest {
     }
 
     // region cleanup-test
+    private static Observed.Builder<DatabaseSpec, DatabaseStatus> shop() {
+        var login =
+                new V1Secret().metadata(new V1ObjectMeta().name("shop-login").uid("1"));
+        return Observed.of(DATABASE, "default", "shop", SPEC)
+                .defaults(Defaults.V0_4)
+                .owned(V1Secret.class, List.of(login));
+    }
+
     @Test
     void theGroupIsPlannedBeforeItsMember() {
-        var seen = Observed.of(DATABASE, "default", "shop", SPEC).build();
-
-        var planned = PlannedSteps.of(DatabaseOperator.reconcile(seen));
+        var planned = PlannedSteps.of(DatabaseOperator.reconcile(shop().build()));
 
         assertThat(planned.objects(ROLE).keySet()).containsExactly("default_shop", "ann");
     }
 
     @Test
-    void aDatabaseThatWasNeverProvisionedLosesItsSecretWithoutABackup() {
-        var login =
-                new V1Secret().metadata(new V1ObjectMeta().name("shop-login").uid("1"));
-        var seen = Observed.of(DATABASE, "default", "shop", SPEC).owned(V1Secret.class, List.of(login));
+    void anExistingDatabaseKeepsItsSecretUntilTheBackupHasEnded() {
+        var seen = shop().externalObjects(CATALOG, Map.of("default_shop", new Catalog("default_shop", true, 7)));
 
         var planned = PlannedSteps.of(DatabaseOperator.backUp(seen.deleting().build()));
+
+        assertThat(planned.waitsFor()).containsExactly("shop-last-backup");
+        assertThat(planned.deleted(V1Secret.class)).isEmpty();
+    }
+    // endregion
+
+    @Test
+    void aDatabaseThatWasNeverProvisionedLosesItsSecretWithoutABackup() {
+        var planned = PlannedSteps.of(DatabaseOperator.backUp(shop().deleting().build()));
 
         assertThat(planned.objects(V1Job.class)).isEmpty();
         assertThat(planned.deleted(V1Secret.class)).containsExactly("shop-login");
     }
-    // endregion
+
+    @Test
+    void aUnitTestPlansTheStatusAndTheBackupThatTheSimulationStores() {
+        create(SPEC);
+        var seen = shop().externalObjects(CATALOG, world.catalogs().objects());
+        assertThat(DatabaseOperator.reconcile(seen.build()).status())
+                .hasNoNullFieldsOrProperties()
+                .isEqualTo(cluster.get(DATABASE, "shop").orElseThrow().status());
+
+        delete("Background");
+        sim.eventually(
+                Duration.ofMinutes(1),
+                "the backup has begun",
+                () -> cluster.get(BACKUP).isPresent());
+
+        V1Job stored = cluster.get(V1Job.class, "shop-last-backup").orElseThrow();
+        V1Job planned = PlannedSteps.of(DatabaseOperator.backUp(seen.deleting().build()))
+                .objects(V1Job.class)
+                .get(0);
+        assertThat(stored.getSpec().getTemplate().getSpec())
+                .usingRecursiveComparison()
+                .ignoringExpectedNullFields()
+                .isEqualTo(planned.getSpec().getTemplate().getSpec());
+        assertThat(cluster.get(LOGIN)).isPresent();
+    }
 
     @Test
     void theServerGetsEachPasswordOnce() {

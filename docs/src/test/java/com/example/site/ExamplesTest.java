@@ -76,7 +76,8 @@ class ExamplesTest {
     }
 
     private static Observed.Builder<SiteSpec, SiteStatus> site() {
-        return Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1));
+        return Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
+                .defaults(Defaults.V0_4);
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.testing.PlannedSteps;
@@ -23,6 +24,7 @@ class SiteReconcilerTest {
     /** A new Site whose ConfigMap exists. */
     private static Observed.Builder<SiteSpec, SiteStatus> site() {
         return Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", HOST, 2))
+                .defaults(Defaults.V0_4)
                 .watched(V1ConfigMap.class, List.of(new V1ConfigMap().data(Map.of("index.html", "Hello"))));
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import ${package}.${kind}Operator.${kind}Spec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.testing.PlannedSteps;
@@ -18,6 +19,7 @@ class ${kind}OperatorTest {
     @Test
     void plansAPageWithTheTitle() {
         var seen = Observed.of(${kind}Operator.KIND, "default", "hello", new ${kind}Spec("Q&A", "Is 1 < 2?"))
+                .defaults(Defaults.V0_4)
                 .build();
         var planned = PlannedSteps.of(${kind}Operator.reconcile(seen));
         var page = planned.objects(V1ConfigMap.class).get(0).getData().get("index.html");

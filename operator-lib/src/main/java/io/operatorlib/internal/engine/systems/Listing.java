@@ -21,10 +21,23 @@ public final class Listing extends ForwardingMap<String, Object> {
         this.ended = ended;
     }
 
+    /** A listing that a unit test supplies. */
+    public Listing(Map<String, ?> objects) {
+        this(objects, 0, Optional.empty());
+    }
+
     /** Empty if the listing is unknown. */
     public static Optional<Listing> of(Observed<?, ?> seen, ExternalKind<?> kind) {
         ExternalState<?> state = seen.externalState(kind.type());
-        return state.known().map(Listing.class::cast);
+        return state.known().map(value -> {
+            if (value instanceof Listing listing) {
+                return listing;
+            }
+            throw new IllegalArgumentException(
+                    "the observation has " + kind.type().getSimpleName()
+                            + " as polled state, not as external objects: use .externalObjects(kind, objects) in a unit test,"
+                            + " and .manages(...) in a controller");
+        });
     }
 
     boolean wasMadeWith(Optional<Map<String, String>> others) {

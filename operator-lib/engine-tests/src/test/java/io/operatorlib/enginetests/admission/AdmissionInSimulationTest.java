@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.json.Json;
@@ -359,7 +359,7 @@ class AdmissionInSimulationTest {
 
     @Test
     void anOperatorWithoutAWebhookServerSaysWhatToAdd() {
-        assertThatThrownBy(() -> Operator.named(NAME)
+        assertThatThrownBy(() -> LatestRules.operator(NAME)
                         .admission(WEBHOOK)
                         .serve(sim.ports().environment()))
                 .hasMessageContaining("add .webhookServer(");

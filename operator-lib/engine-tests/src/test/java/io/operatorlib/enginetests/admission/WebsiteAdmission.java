@@ -12,6 +12,7 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -26,7 +27,6 @@ import java.util.Base64;
 import java.util.Objects;
 
 /** An operator with admission webhooks, and the checks that its user makes on each kind of cluster. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class WebsiteAdmission {
     static final String NAME = "websites";
     static final KindRef WEBSITES = KindRef.of(Websites.V2);
@@ -63,12 +63,11 @@ final class WebsiteAdmission {
     }
 
     static Operator operator(ConversionServer server) {
-        return Operator.named(NAME)
+        return LatestRules.operator(NAME)
                 .crd(server.conversions().isEmpty() ? Crd.hub(Websites.V2) : Websites.CRD)
-                .controller(Controller.of(Websites.V2).finalizer(FINALIZER).reconcile(seen -> {
-                    var plan = Plan.of(new Websites.Status(1));
-                    return seen.deleting() ? plan : plan.finalizer(FINALIZER);
-                }))
+                .controller(Controller.of(Websites.V2)
+                        .reconcile(seen -> Plan.of(new Websites.Status(1)))
+                        .cleanup(FINALIZER, seen -> Plan.withoutStatus()))
                 .leaderElection(LeaderElection.lease(NAME))
                 .webhookServer(server)
                 .admission(WEBHOOK);

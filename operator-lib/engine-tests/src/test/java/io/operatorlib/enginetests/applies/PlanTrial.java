@@ -9,13 +9,13 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -103,7 +103,7 @@ final class PlanTrial {
                 controller = controller.owns(kind.model.asSubclass(KubernetesObject.class));
             }
         }
-        return Operator.named("planner")
+        return LatestRules.operator("planner")
                 .namespaces(List.of(PLANNED))
                 .crd(Crd.hub(POSITIONS))
                 .crd(Crd.hub(ChildKind.FIREWALLS))

@@ -16,6 +16,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -40,7 +41,7 @@ record Retirement(KubeClient client, String webhookUrl) {
     }
 
     Operator deprecating() {
-        return converting(Crd.hub(Websites.V2).release("2.0.0").spoke(DEPRECATED));
+        return converting(Crd.hub(Websites.V2).revision(1).release("2.0.0").spoke(DEPRECATED));
     }
 
     Operator unserving() {
@@ -60,7 +61,7 @@ record Retirement(KubeClient client, String webhookUrl) {
 
     /** Each resource has a child that is applied, one that is created once, and a generated one that is not watched. */
     private static <S> Operator operator(Kind<S, Websites.Status> kind, Crd crd) {
-        return Operator.named("websites")
+        return LatestRules.operator("websites")
                 .crd(crd)
                 .namespaces(List.of("default"))
                 .options(ControllerOptions.of(kind).plansMay(V1Secret.class, "get", "create", "patch"))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -17,6 +16,7 @@ import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.ListMapKeys;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.yaml.YamlReader;
@@ -93,7 +93,7 @@ class CrdFromManifestTest implements ConversionContract {
     }
 
     private Operator converting(Crd crd) {
-        return Operator.named("pools")
+        return LatestRules.operator("pools")
                 .crd(crd)
                 .webhookServer(ConversionServer.behindService("pools").converting(conversion()));
     }
@@ -136,13 +136,12 @@ class CrdFromManifestTest implements ConversionContract {
     @Test
     void newerDefaultsAddNothingToTheFile() {
         Crd crd = Crd.fromManifest(THIRD, V2);
-        assertThat(Operator.named("pools").defaults(Defaults.V0_3).crd(crd).crdManifests())
-                .isEqualTo(crd.yaml());
+        assertThat(LatestRules.operator("pools").crd(crd).crdManifests()).isEqualTo(crd.yaml());
     }
 
     @Test
     void aControllerDoesNotStartWithoutAPlaceForItsStatus() {
-        Operator operator = Operator.named("pools")
+        Operator operator = LatestRules.operator("pools")
                 .crd(Crd.fromManifest(FIRST.replace("{status: {}}", "{}"), V1))
                 .controller(Controller.of(V1).reconcile(seen -> Plan.of(new Status(1))));
         try (var sim = Sim.seeded(1)) {
@@ -199,7 +198,7 @@ class CrdFromManifestTest implements ConversionContract {
     void revisionsKnowTheStorageVersionAndRefuseABreakingEdit() {
         Path file = folder.resolve("crd-revisions.txt");
         CrdRevisions.verify(
-                Operator.named("pools").crd(Crd.fromManifest(FIRST, V1).revision(1)), file);
+                LatestRules.operator("pools").crd(Crd.fromManifest(FIRST, V1).revision(1)), file);
 
         assertThatThrownBy(() -> CrdRevisions.verify(
                         converting(Crd.fromManifest(THIRD, V2).revision(2)), file))

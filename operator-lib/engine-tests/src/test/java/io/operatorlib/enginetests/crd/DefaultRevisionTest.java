@@ -9,6 +9,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
@@ -22,24 +23,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DefaultRevisionTest {
     private static final Crd CRD = Crd.hub(Websites.V2);
-    private static final Operator NAMED = Operator.named("websites");
+    private static final Operator FORMER = Operator.named("websites").defaults(Defaults.V0_2);
 
     @Test
     void onlyTheNewerDefaultsGiveARevisionAndOnlyWhereThereIsNone() {
         assertThat(List.of(
-                        NAMED.defaults(Defaults.V0_3).crd(CRD), NAMED.crd(CRD).defaults(Defaults.V0_3)))
+                        LatestRules.operator("websites").crd(CRD),
+                        FORMER.defaults(Defaults.V0_3).crd(CRD),
+                        FORMER.crd(CRD).defaults(Defaults.V0_3)))
                 .extracting(Operator::crdManifests)
                 .containsOnly(CRD.revision(1).yaml());
-        assertThat(NAMED.defaults(Defaults.V0_3).crd(CRD.revision(4)).crdManifests())
+        assertThat(FORMER.defaults(Defaults.V0_3).crd(CRD.revision(4)).crdManifests())
                 .isEqualTo(CRD.revision(4).yaml());
-        assertThat(NAMED.crd(CRD).crdManifests()).isEqualTo(CRD.yaml());
+        assertThat(FORMER.crd(CRD).crdManifests()).isEqualTo(CRD.yaml());
     }
 
     @ParameterizedTest
     @CsvSource({"APPLY, 1", "CHECK, 0"})
     void anUpgradeToThemAndItsRollbackBothReconcile(CrdPolicy policy, int installedRevision)
             throws InterruptedException {
-        Operator former = NAMED.crd(CRD)
+        Operator former = FORMER.crd(CRD)
                 .crdPolicy(policy)
                 .controller(Controller.of(Websites.V2)
                         .reconcile(
@@ -50,7 +53,7 @@ class DefaultRevisionTest {
             sim.pass(Duration.ofSeconds(5));
             cluster.create(Websites.V2, "a", new Websites.Site(0, List.of(), null));
             int edits = 0;
-            for (Operator release : List.of(former, former.defaults(Defaults.V0_3), former)) {
+            for (Operator release : List.of(former, former.defaults(LatestRules.DEFAULTS), former)) {
                 int replicas = ++edits;
                 var running = release.start(
                         OperatorEnvironment.of(sim.client(cluster.server().as(SimCluster.OPERATOR)), sim.scheduler()));

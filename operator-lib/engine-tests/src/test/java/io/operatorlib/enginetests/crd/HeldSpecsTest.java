@@ -16,6 +16,7 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.ListMapKeys;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Caller;
@@ -97,7 +98,7 @@ class HeldSpecsTest {
     }
 
     private Operator operator(Crd crd) {
-        return Operator.named("shops").crd(crd).controller(controller(crd.kind()));
+        return LatestRules.operator("shops").crd(crd).controller(controller(crd.kind()));
     }
 
     /** The API server uses this conversion from now on. */
@@ -175,7 +176,9 @@ class HeldSpecsTest {
         run(older);
 
         assertThat(condition()).contains("UnknownFields", "lacks " + path + " in v1. ");
-        assertThat(dryRun(older)).isEqualTo("nothing would be done\n");
+        assertThat(dryRun(older))
+                .startsWith("HOLD Shop default/a: UnknownFields")
+                .hasLineCount(1);
         assertThat(reconciled).isEmpty();
 
         edit(removed);

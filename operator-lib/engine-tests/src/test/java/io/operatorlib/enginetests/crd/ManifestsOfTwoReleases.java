@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
-import io.operatorlib.Operator;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -44,8 +44,10 @@ record ManifestsOfTwoReleases(KubeApi api) {
         var webhook = ConversionServer.at("https://" + host + ":19443", "apps")
                 .namespace("default")
                 .converting(Conversion.hub(APP).spoke(OLD, spec -> spec, spec -> spec));
-        String manifest =
-                Operator.named("apps").crd(converted).webhookServer(webhook).crdManifests();
+        String manifest = LatestRules.operator("apps")
+                .crd(converted)
+                .webhookServer(webhook)
+                .crdManifests();
         apply(CRDS, manifest);
         // the API server's own writes to a new CRD are over when it is established
         new CrdRegistrar(api, scheduler, "apps", CrdPolicy.CHECK).register(converted);
@@ -64,7 +66,7 @@ record ManifestsOfTwoReleases(KubeApi api) {
     }
 
     void dropLeaderElection() {
-        var single = Operator.named("apps").crd(Crd.hub(APP));
+        var single = LatestRules.operator("apps").crd(Crd.hub(APP));
 
         assertThat(List.of(single, single.leaderElection(LeaderElection.lease("apps")), single))
                 .map(release -> apply(DEPLOYMENTS, release.installManifest("--image=apps:1", "--namespace=default")))

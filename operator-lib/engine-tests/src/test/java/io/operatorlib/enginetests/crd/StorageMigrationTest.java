@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
-import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
@@ -12,6 +11,7 @@ import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Maximum;
 import io.operatorlib.crd.Rule;
 import io.operatorlib.crd.StorageMigration;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -287,7 +287,7 @@ class StorageMigrationTest {
                             Json.parse("{\"metadata\":{\"name\":\"a\"},\"spec\":{\"number\":1}}"),
                             "user");
             sim.operator(() -> server.as(Caller.ADMIN), ports -> {
-                var unused = Operator.named("operator").crd(AFTER).start(ports.environment());
+                var unused = LatestRules.operator("operator").crd(AFTER).start(ports.environment());
             });
 
             sim.eventually(

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class ExternalStateTest {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
 
@@ -191,7 +190,7 @@ class ExternalStateTest {
             var seen = new ArrayList<ExternalState<Water>>();
             world.start(observing(tank, seen));
             world.greet("hello", "look");
-            world.settle("hello");
+            world.settle("hello", "False PollFailed");
             assertThat(seen.get(seen.size() - 1)).isEqualTo(ExternalState.unknown("a leak"));
             tank.broken = "";
             world.settle("hello");
@@ -291,10 +290,10 @@ class ExternalStateTest {
                 world.start(Controller.of(World.GREETING)
                         .polls(Water.class, INTERVAL, any -> new Water(1))
                         .handles(Pump.class, (act, from, context) -> actions.incrementAndGet())
-                        .finalizer(finalizer)
-                        .reconcile(from -> from.deleting()
-                                ? Plan.<GreetingStatus>withoutStatus().run(new Pump.Add(1))
-                                : Plan.of(new GreetingStatus(0)).finalizer(finalizer)));
+                        .reconcile(from -> Plan.of(new GreetingStatus(0)))
+                        .cleanup(
+                                finalizer,
+                                from -> Plan.<GreetingStatus>withoutStatus().run(new Pump.Add(1))));
                 world.greet("hello", "hi");
                 world.sim.pass(Duration.ofSeconds(10));
                 world.sim.begin(fault);

@@ -14,6 +14,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.UnreadValues;
 import io.operatorlib.testing.Sim;
@@ -88,7 +89,7 @@ class IncompleteReadsTest {
 
     @Test
     void aSpecThatWouldLoseValuesIsNotReconciledUntilItIsEdited() {
-        start(Defaults.V0_3);
+        start(LatestRules.DEFAULTS);
         patch("tasks/a", "{'spec': {'settings': {'retention': 7}}}");
         assertThat(observations).isEmpty();
         assertThat(cluster.get(ROOT + "tasks/a").toString())
@@ -112,7 +113,7 @@ class IncompleteReadsTest {
     @ParameterizedTest
     @ValueSource(strings = {"tasks/a", "pools/a"})
     void anUnreadableStatusIsUnknown(String object) {
-        start(Defaults.V0_3);
+        start(LatestRules.DEFAULTS);
         patch(object + "/status", "{'status': {'runs': 'many'}}");
         assertThat(observations.get(0).unknown())
                 .singleElement()
@@ -126,7 +127,7 @@ class IncompleteReadsTest {
 
     @Test
     void aStatusWithOnlyTheLibrarysFieldsIsAbsent() {
-        start(Defaults.V0_3);
+        start(LatestRules.DEFAULTS);
         patch("tasks/a/status", "{'status': {'runs': null}}");
         assertThat(observations.get(0).status()).isEmpty();
         assertThat(observations.get(0).unknown()).isEmpty();

@@ -7,7 +7,6 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -15,6 +14,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -237,8 +237,7 @@ class PlainStatusTest {
                    'schema': {'openAPIV3Schema': {'type': 'object', 'properties': {
                     'spec': {'type': 'object', %s}, 'status': {'type': 'object', %s}}}}}]}}""".formatted(OPEN, schema)));
         cluster.create(TOPIC, "a", new TopicSpec(1));
-        var operator = Operator.named("topics")
-                .defaults(Defaults.V0_3)
+        var operator = LatestRules.operator("topics")
                 .controller(Controller.of(TOPIC)
                         .handles(CreateTopic.class, (action, seen, context) -> {
                             if (brokerIsDown) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.operatorlib.CommandResult;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -17,6 +16,7 @@ import io.operatorlib.PodCommand;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
@@ -118,7 +118,7 @@ class PodCommandsTest {
 
     @Test
     void aDryRunRunsOnlyTheCommandsOfPolls() throws InterruptedException {
-        SimCluster cluster = run(Operator.named("crds")
+        SimCluster cluster = run(LatestRules.operator("crds")
                 .crd(Crd.hub(KIND))
                 .controller(Controller.of(KIND).reconcile(seen -> Plan.withoutStatus())));
         var environment = OperatorEnvironment.of(sim.client(cluster.server().as(Caller.ADMIN)), sim.scheduler());
@@ -191,10 +191,7 @@ class PodCommandsTest {
                     var plan = Plan.of(new Status(role.equals("primary")));
                     return role.equals("replica") ? plan.run(new Promote()) : plan;
                 });
-        return Operator.named("server-operator")
-                .defaults(Defaults.V0_4)
-                .crd(Crd.hub(KIND))
-                .controller(controller);
+        return LatestRules.operator("server-operator").crd(Crd.hub(KIND)).controller(controller);
     }
 
     private static PodCommand command(String program) {

@@ -6,9 +6,9 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Operator;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
@@ -19,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@link ControllerOptions#readyDespite}, for a plan with two independent ConfigMaps. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class ReadyDespiteFailureTest {
     @ParameterizedTest
     @CsvSource({"dashboard, True Serving", "page, Unknown NotReconciled", "dashboard|page, Unknown NotReconciled"})
@@ -46,10 +45,10 @@ class ReadyDespiteFailureTest {
             return plan;
         });
         try (var world = new World()) {
-            world.start(Operator.named("greeter")
+            world.start(LatestRules.operator("greeter")
                     .controller(controller)
                     .options(ControllerOptions.of(World.GREETING).readyDespite(harmless))
-                    .options(ControllerOptions.of(World.GREETING).explicitRemoval()));
+                    .options(ControllerOptions.of(World.GREETING).expectsFailedPolls()));
             world.sim.begin(new ApiFault.Refuse(
                     request -> request.path().matches(".*/configmaps/(" + refused + ")"),
                     403,

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -12,8 +14,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class StepsTest {
 
     private static V1ConfigMap page(Observed<GreetingSpec, GreetingStatus> seen, String name) {
@@ -185,16 +188,14 @@ class StepsTest {
     @Test
     void theFinalizerIsStoredBeforeTheFirstEffectAndGoesAfterTheLast() {
         try (var world = new World()) {
-            world.start(controller().finalizer("demo.operatorlib.io/pages").reconcile(seen -> {
-                var pages = seen.owned(V1ConfigMap.class);
-                if (!seen.deleting()) {
-                    return (pages.isEmpty() ? report(seen).create(page(seen, "page")) : report(seen))
-                            .finalizer("demo.operatorlib.io/pages");
-                }
-                return pages.isEmpty()
-                        ? report(seen)
-                        : report(seen).delete(pages.get(0)).finalizer("demo.operatorlib.io/pages");
-            }));
+            world.start(controller()
+                    .reconcile(seen -> seen.owned(V1ConfigMap.class).isEmpty()
+                            ? report(seen).create(page(seen, "page"))
+                            : report(seen))
+                    .cleanup("demo.operatorlib.io/pages", seen -> {
+                        var pages = seen.owned(V1ConfigMap.class);
+                        return pages.isEmpty() ? report(seen) : report(seen).delete(pages.get(0));
+                    }));
             world.sim.always(
                     "no page without a finalizer",
                     () -> assertThat(world.map("hello-page").isEmpty()
@@ -225,10 +226,14 @@ class StepsTest {
                 .orElse("");
     }
 
-    @Test
-    void aFinalizerThatWasNotDeclaredIsRefused() {
+    @ParameterizedTest
+    @EnumSource
+    @SuppressWarnings("deprecation")
+    void aFinalizerThatWasNotDeclaredIsRefused(Defaults defaults) {
         try (var world = new World()) {
-            world.start(controller().reconcile(seen -> report(seen).finalizer("demo.operatorlib.io/pages")));
+            world.start(Operator.named("greeter")
+                    .defaults(defaults)
+                    .controller(controller().reconcile(seen -> report(seen).finalizer("demo.operatorlib.io/pages"))));
             world.greet("hello", "a");
             world.sim.eventually(
                     World.SOON,
@@ -237,10 +242,13 @@ class StepsTest {
         }
     }
 
-    @Test
-    void nothingIsMadeForAResourceThatIsBeingDeleted() {
+    @ParameterizedTest
+    @EnumSource
+    void nothingIsMadeForAResourceThatIsBeingDeleted(Defaults defaults) {
         try (var world = new World()) {
-            world.start(controller().reconcile(seen -> report(seen).create(page(seen, "page"))));
+            world.start(Operator.named("greeter")
+                    .defaults(defaults)
+                    .controller(controller().reconcile(seen -> report(seen).create(page(seen, "page")))));
             world.greet("hello", "a");
             world.patchGreeting("hello", "{'metadata':{'finalizers':['other.io/keep']}}");
             world.deleteGreeting("hello");

@@ -3,10 +3,10 @@ package io.operatorlib.enginetests.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.engine.monitor.ForwardingScheduler;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;
@@ -24,7 +24,7 @@ class StopTest {
             var afterStop = new ArrayList<String>();
             world.sim.operator(() -> world.server.as(Caller.ADMIN), ports -> {
                 var scheduler = new PreemptedScheduler(ports.scheduler());
-                var running = Operator.named("greeter")
+                var running = LatestRules.operator("greeter")
                         .crd(Crd.hub(World.GREETING))
                         .controller(Controller.of(World.GREETING).reconcile(seen -> {
                             atWork.incrementAndGet();

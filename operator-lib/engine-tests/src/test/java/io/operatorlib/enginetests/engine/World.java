@@ -8,6 +8,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.Scheduler;
@@ -67,7 +68,7 @@ public final class World implements AutoCloseable {
 
     /** Starts the operator, with one controller. */
     public void start(Controller<?, ?> controller) {
-        start(Operator.named("greeter").controller(controller));
+        start(LatestRules.operator("greeter").controller(controller));
     }
 
     public void start(Operator operator) {
@@ -196,10 +197,15 @@ public final class World implements AutoCloseable {
 
     /** Lets the operator work until the greeting is reconciled, and then until it is at rest. */
     public void settle(String name) {
+        settle(name, "True Reconciled");
+    }
+
+    /** The same, until the condition {@code Reconciled} has this status and reason. */
+    public void settle(String name, String outcome) {
         sim.eventually(
                 SOON,
                 name + " is reconciled",
-                () -> condition(name, "Reconciled").equals("True Reconciled"));
+                () -> condition(name, "Reconciled").equals(outcome));
         sim.pass(Duration.ofSeconds(5));
     }
 

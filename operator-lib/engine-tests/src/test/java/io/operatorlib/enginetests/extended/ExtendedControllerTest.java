@@ -14,12 +14,12 @@ import io.kubernetes.client.util.KubeConfig;
 import io.kubernetes.client.util.generic.GenericKubernetesApi;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.extended.ExtendedController;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
@@ -73,7 +73,7 @@ class ExtendedControllerTest {
     }
 
     private void start(Controller<?, ?> controller) {
-        running = Operator.named("moved")
+        running = LatestRules.operator("moved")
                 .controller(controller)
                 .start(OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler));
     }

@@ -2,7 +2,6 @@ package io.operatorlib.enginetests.hubs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -131,10 +130,7 @@ interface HoldCases {
     }
 
     private Operator checking(Crd crd, Kind<?, Notes.Status> kind) {
-        return site().operator(crd)
-                .defaults(Defaults.V0_4)
-                .crdPolicy(CrdPolicy.CHECK)
-                .controller(Notes.controller(kind));
+        return site().operator(crd).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(kind));
     }
 
     private String dryRun(Crd crd, Kind<?, Notes.Status> kind) throws InterruptedException {

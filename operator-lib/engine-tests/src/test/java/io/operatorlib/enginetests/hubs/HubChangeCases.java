@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
@@ -17,6 +18,7 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.StorageMigration;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -119,7 +121,11 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
         install(Crd.hub(notes.kind("v2", Narrow.class))
                 .spoke(CrdVersion.of(notes.v1()))
                 .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
-        upgrade(converting(crd).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
+        // with later rules the CRD has a revision, and the operator does not even start
+        upgrade(converting(crd)
+                .defaults(Defaults.V0_2)
+                .crdPolicy(CrdPolicy.CHECK)
+                .controller(Notes.controller(notes.v2())));
 
         awaitReconciledIn("v2", "plain");
         assertThatMigrationStops(crd, "default/full: .spec.message of v1 would be lost in v2");
@@ -260,11 +266,11 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
     }
 
     Operator operator(Crd crd) {
-        return Operator.named("notes").crd(crd);
+        return LatestRules.operator("notes").crd(crd);
     }
 
     Operator converting(Crd crd) {
-        return converting(Operator.named("notes"), crd);
+        return converting(LatestRules.operator("notes"), crd);
     }
 
     Operator converting(Operator named, Crd crd) {

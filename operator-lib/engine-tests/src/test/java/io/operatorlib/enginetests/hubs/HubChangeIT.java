@@ -10,6 +10,7 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
@@ -116,7 +117,7 @@ class HubChangeIT extends HubChangeCases {
 
         // the name is also that of the webhook configuration, which the other tests must not share
         launch(
-                converting(Operator.named("frozen-notes"), notes.promoted())
+                converting(LatestRules.operator("frozen-notes"), notes.promoted())
                         .admission(AdmissionWebhook.of(notes.v2())
                                 .validates(request -> Verdict.allow().deny("spec", "the notes are frozen")))
                         .controller(Notes.controller(notes.v2())),

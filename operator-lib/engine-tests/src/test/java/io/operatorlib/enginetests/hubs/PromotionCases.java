@@ -171,7 +171,7 @@ interface PromotionCases {
         storeUnconvertible();
         Operator operator = site().converting(site().notes.promoted());
 
-        assertThatPromotionWaits(operator.defaults(Defaults.V0_4));
+        assertThatPromotionWaits(operator);
         site().upgrade(operator.defaults(Defaults.V0_3));
         assertThat(site().installed().storage()).isEqualTo("v2");
     }
@@ -187,7 +187,7 @@ interface PromotionCases {
         storeUnconvertible();
 
         site().upgrade(
-                        site().converting(site().notes.promoted()).defaults(Defaults.V0_4),
+                        site().converting(site().notes.promoted()),
                         HubChangeCases.forbid(path -> path.matches(".*/v./notes")));
 
         assertThat(site().installed().storage()).isEqualTo("v2");
@@ -232,12 +232,16 @@ interface PromotionCases {
         site().install(crd);
 
         site().upgrade(site().operator(crd.migratingStorage())
+                .defaults(Defaults.V0_2)
                 .crdPolicy(CrdPolicy.CHECK)
                 .controller(controller));
         site().awaitWarning(".status.phase of v1 would be lost");
         assertThat(site().read(site().notes.v1(), "full", "status", "phase")).isEqualTo("Up");
 
-        site().upgrade(site().operator(crd).crdPolicy(CrdPolicy.CHECK).controller(controller));
+        site().upgrade(site().operator(crd)
+                .defaults(Defaults.V0_2)
+                .crdPolicy(CrdPolicy.CHECK)
+                .controller(controller));
         site().awaitReconciledIn("v2", "full");
     }
 

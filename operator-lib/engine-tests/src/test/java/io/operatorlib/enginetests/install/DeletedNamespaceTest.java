@@ -8,6 +8,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** An operator with the roles of its manifest, whose watched namespace is deleted. The tests act as the namespace controller. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class DeletedNamespaceTest {
     private static final String FINALIZER = "example.com/account";
     private static final String GREETINGS = "/apis/demo.operatorlib.io/v1/namespaces/shop/greetings";
@@ -33,20 +33,20 @@ class DeletedNamespaceTest {
 
     record Close() implements ExternalAction {}
 
-    private final Operator operator = Operator.named("greeter")
+    private final Operator operator = LatestRules.operator("greeter")
             .namespaces(List.of("shop"))
             .withoutHttpServer()
             .controller(Controller.of(World.GREETING)
                     .owns(V1Secret.class)
-                    .finalizer(FINALIZER)
                     .handles(Close.class, (action, seen, context) -> {
                         if (!reachable) {
                             throw new IOException("the accounts are not reachable");
                         }
                     })
-                    .reconcile(seen -> seen.deleting()
-                            ? Plan.<World.GreetingStatus>withoutStatus().run(new Close())
-                            : Plan.of(new World.GreetingStatus(0)).finalizer(FINALIZER)));
+                    .reconcile(seen -> Plan.of(new World.GreetingStatus(0)))
+                    .cleanup(
+                            FINALIZER,
+                            seen -> Plan.<World.GreetingStatus>withoutStatus().run(new Close())));
 
     private SimProcess install() {
         world.post("/api/v1/namespaces", "{'metadata':{'name':'shop'}}");

@@ -30,7 +30,6 @@ import testsupport.Programs;
 
 /** What Helm 3 and 4 render from a generated chart. */
 @Timeout(120)
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class GeneratedChartIT {
     @TempDir
     Path folder;
@@ -65,8 +64,8 @@ class GeneratedChartIT {
         assertSame(
                 helm,
                 FULL.controller(Controller.of(Websites.V2)
-                        .finalizer("example.com/dns")
-                        .reconcile(seen -> Plan.withoutStatus())),
+                        .reconcile("dns", seen -> Plan.withoutStatus())
+                        .cleanup("example.com/dns", seen -> Plan.withoutStatus())),
                 "-n on --set-string watchNamespaces={on,123},image=b:2,env[0].name=TEXT,env[0].value=no",
                 "--skip-crds --namespace=on --watch=on,123 --image=b:2 --env=TEXT=no");
         var adapted = Installation.defaults()

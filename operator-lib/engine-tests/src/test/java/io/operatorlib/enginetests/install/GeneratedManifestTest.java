@@ -26,6 +26,7 @@ import io.operatorlib.Shard;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
@@ -132,8 +133,8 @@ class GeneratedManifestTest {
 
     @Test
     void plansMayPatchTheResourcesOfTheOperatorsOwnCrdsOnly() {
-        var foreign =
-                Operator.named("web").controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
+        var foreign = LatestRules.operator("web")
+                .controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
 
         assertThat(grants(PLAIN.installManifest())).contains("patch websites");
         assertThat(grants(foreign.installManifest("--image=a"))).doesNotContain("patch websites");
@@ -216,7 +217,7 @@ class GeneratedManifestTest {
         var fixed = ConversionServer.behindService("web").namespace("fixed");
         Map.of(
                         "--image", PLAIN.installation(Installation.defaults()),
-                        "lower-case", Operator.named("My Operator").installation(IMAGE),
+                        "lower-case", LatestRules.operator("My Operator").installation(IMAGE),
                         "behindService", PLAIN.webhookServer(ConversionServer.at("https://127.0.0.1", "web")),
                         "install it there", PLAIN.webhookServer(fixed),
                         "need a server", PLAIN.admission(AdmissionWebhook.of(Websites.V2)),

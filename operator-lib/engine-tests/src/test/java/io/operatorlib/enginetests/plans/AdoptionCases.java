@@ -23,6 +23,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -35,7 +36,7 @@ interface AdoptionCases {
     Workshop shop();
 
     private static Operator adopting(Function<Observed<Spec, Status>, KubernetesObject> child) {
-        return Operator.named("apps")
+        return LatestRules.operator("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1ConfigMap.class)
@@ -69,7 +70,7 @@ interface AdoptionCases {
 
     @Test
     default void anAutoscaledWorkloadKeepsItsReplicasAlsoWhenItIsAdoptedASecondTime() {
-        shop().start(Operator.named("apps")
+        shop().start(LatestRules.operator("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
                     var workload = Workshop.deployment(seen, new V1Container().image(text(seen)));

@@ -15,6 +15,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -30,15 +31,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The takeover from another operator under faults, and options that are refused. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class AdoptionTest {
     private static final ResourceKey KEY = new ResourceKey("default", "app");
 
     private static Operator replacing(String manager) {
-        return Operator.named("apps")
+        return LatestRules.operator("apps")
                 .controller(Controller.of(APP)
                         .owns(V1ConfigMap.class)
-                        .finalizer("example.com/cleanup")
+                        .cleanup("example.com/cleanup", seen -> Plan.withoutStatus())
                         .reconcile(seen -> Plan.of(Status.of("new"))
                                 .apply(new V1ConfigMap()
                                         .metadata(seen.ownedMeta("app"))

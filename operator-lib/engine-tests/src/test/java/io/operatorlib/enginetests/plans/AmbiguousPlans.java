@@ -16,6 +16,7 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -57,6 +58,7 @@ final class AmbiguousPlans {
 
     private static void print(String name, Function<Workshop, Object> program) {
         try (var shop = Workshop.simulated()) {
+            shop.select(Defaults.V0_2);
             System.out.println(name + ": " + program.apply(shop));
         }
     }
@@ -91,6 +93,7 @@ final class AmbiguousPlans {
     private static boolean deleteBesideSkippedNamespace(Workshop shop) {
         shop.forbid("namespaces/" + shop.addNamespace());
         shop.start(Operator.named("apps")
+                .defaults(Defaults.V0_2)
                 .crd(Crd.hub(APP))
                 .skipForbiddenNamespaces()
                 .controller(Controller.of(APP)
@@ -157,6 +160,7 @@ final class AmbiguousPlans {
 
     private static boolean acceptsCopiedId() {
         var operator = Operator.named("apps")
+                .defaults(Defaults.V0_2)
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1Secret.class)

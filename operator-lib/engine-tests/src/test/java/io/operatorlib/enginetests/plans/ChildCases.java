@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Pruning, the order of children, generated Secrets, and remembered values. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
+@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface ChildCases {
     KindRef SECRETS = KindRef.assumed("v1", "Secret");
     KindRef CLAIMS = KindRef.assumed("v1", "PersistentVolumeClaim");
@@ -60,7 +61,8 @@ interface ChildCases {
                                 .reconcile(seen -> maps(seen, text(seen)).prune()),
                         Controller.of(APP)
                                 .owns(V1ConfigMap.class)
-                                .reconcile(seen -> maps(seen, "second").prune()));
+                                .reconcile(
+                                        "second", seen -> maps(seen, "second").prune()));
         shop().declare("a", "x y shared");
         shop().declare("b", "x y");
         shop().await(
@@ -120,6 +122,7 @@ interface ChildCases {
 
     @Test
     default void nothingIsPrunedThatWaitsOrIsKeptOrLacksItsReplacement() {
+        shop().select(Defaults.V0_2);
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
                 .reconcile(seen -> maps(seen, text(seen))
@@ -138,6 +141,7 @@ interface ChildCases {
 
     @Test
     default void anIndependentFailureStopsOnlyItsOwnStepsAndKeepsTheFinalizer() {
+        shop().select(Defaults.V0_2);
         shop().create(MAPS, "{'metadata':{'name':'a-taken'}}");
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
@@ -226,6 +230,7 @@ interface ChildCases {
 
     @Test
     default void onePlanCanDeleteASecretAndGenerateItAgain() {
+        shop().select(Defaults.V0_2);
         var outcomes = new CopyOnWriteArrayList<Outcome>();
         shop().start(Controller.of(APP).owns(V1Secret.class).reconcile(seen -> {
             outcomes.add(seen.lastOutcome());

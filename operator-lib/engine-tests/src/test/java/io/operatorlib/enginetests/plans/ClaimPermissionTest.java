@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -22,13 +22,14 @@ class ClaimPermissionTest {
 
     @Test
     void anOperatorThatMayNotGetClaimsSendsNoRequestThatIsRefused() {
-        var operator = Operator.named("apps")
+        var operator = LatestRules.operator("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1Secret.class)
                         .owns(V1StatefulSet.class)
                         .reconcile(seen -> Plan.of(Status.of(""))
-                                .generate(RecoveryCases.credentials(seen, "login"))
+                                .generate(
+                                        RecoveryCases.credentials(seen, "login").retained())
                                 .apply(RecoveryCases.database(seen, "a-login", "1Gi"))));
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, Caller.user("apps"));

@@ -15,6 +15,7 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a deleted resource loses its finalizer. */
+/** When a deleted resource loses its finalizer under the rules of 0.2, which infer the cleanup. */
 @SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface CleanupCases {
     String FINALIZER = "example.com/cleanup";
@@ -47,6 +48,7 @@ interface CleanupCases {
     private AtomicInteger deleteWith(ControllerOptions options, Function<Observed<Spec, Status>, Plan<Status>> plans) {
         var dropped = new AtomicInteger();
         shop().start(Operator.named("apps")
+                .defaults(Defaults.V0_2)
                 .crd(Crd.hub(APP))
                 .options(options)
                 .controller(Controller.of(APP)
@@ -167,6 +169,7 @@ interface CleanupCases {
     @ValueSource(booleans = {false, true})
     default void aCleanupThatWaitsForTheDeletionDoesNotStopPruning(boolean releases) {
         var cleanup = nothing().run(new DropUser());
+        shop().select(Defaults.V0_2);
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
                 .finalizer(FINALIZER)

@@ -13,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pruning and rotations beside restores, waiting parts, typos and a second controller. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
+@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface CombinationCases {
     Workshop shop();
 
@@ -125,6 +126,7 @@ interface CombinationCases {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aRotationThatIsDueAfterARestoreTakesPlace(boolean retained) {
+        shop().select(Defaults.V0_2);
         var controller = owning(seen -> rotate(seen, retained ? labelled(seen).retained() : labelled(seen))
                 .remember("round", text(seen)));
         shop().start(controller);
@@ -141,6 +143,7 @@ interface CombinationCases {
 
     @Test
     default void aRotationDeletesNothingIfTheNewSecretWouldBeRefused() {
+        shop().select(Defaults.V0_2);
         shop().start(owning(seen -> rotate(seen, labelled(seen)).remember("round", text(seen))));
         shop().declare("a", "1");
         String first = readPassword();
@@ -153,6 +156,7 @@ interface CombinationCases {
 
     @Test
     default void aRotationThatWaitsIsNotForgottenByAnotherController() {
+        shop().select(Defaults.V0_2);
         shop().start(
                         owning(seen -> rotate(seen, labelled(seen))
                                 .when(text(seen).equals("1"), empty().apply(child(seen, text(seen))))
@@ -171,6 +175,7 @@ interface CombinationCases {
     @ParameterizedTest
     @ValueSource(strings = {"create", "patch", "workload", "rotation"})
     default void aWaitingStepWhoseResultExistsDoesNotStopPruning(String form) {
+        shop().select(Defaults.V0_2);
         shop().start(owning(seen -> {
             Plan<Status> part = switch (form) {
                 case "create" -> empty().create(child(seen, "data"));

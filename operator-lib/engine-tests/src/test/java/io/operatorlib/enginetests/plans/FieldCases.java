@@ -26,7 +26,6 @@ import io.operatorlib.Controller;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
@@ -34,6 +33,7 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.MinItems;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Codec;
@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What an apply removes and keeps, where the generated plans have no such history. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface FieldCases {
     Workshop shop();
 
@@ -242,9 +241,8 @@ interface FieldCases {
     @Test
     default void anApplyToTheResourceItselfKeepsItsFinalizer() {
         shop().start(Controller.of(APP)
-                .finalizer("example.com/a")
+                .cleanup("example.com/a", seen -> Plan.withoutStatus())
                 .reconcile(seen -> Plan.of(Status.of(""))
-                        .finalizer("example.com/a")
                         .apply(APP.object(
                                 new V1ObjectMeta().name("a").putAnnotationsItem("note", text(seen)), new Spec(null)))));
         shop().declare("a", "x");
@@ -286,7 +284,7 @@ interface FieldCases {
                     ? Plan.of(Status.of("")).create(wall)
                     : Plan.of(Status.of("")).apply(wall);
         });
-        shop().start(Operator.named("apps")
+        shop().start(LatestRules.operator("apps")
                 .crd(Crd.hub(APP))
                 .crd(Crd.hub(theirs))
                 .controller(controller));

@@ -12,6 +12,7 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop.Status;
@@ -116,6 +117,7 @@ class FormerBehaviorIT {
 
         public static void main(String[] args) {
             try (var shop = Workshop.simulated()) {
+                shop.select(Defaults.V0_2);
                 createThenApplyWithoutStatus(shop);
                 writeAnnotatedValues(shop);
             }
@@ -143,7 +145,8 @@ class FormerBehaviorIT {
 
         private static void writeAnnotatedValues(Workshop shop) {
             var kind = NameCases.kind("Fresh", NameCases.AnnotatedStatus.class);
-            shop.start(NameCases.reporting(kind, "url-1").crd(Crd.hub(kind)));
+            shop.start(
+                    NameCases.reporting(kind, "url-1").defaults(Defaults.V0_2).crd(Crd.hub(kind)));
             shop.create(KindRef.of(kind), "{'metadata':{'name':'a'},'spec':{}}");
             NameCases cases = () -> shop;
             JsonObject status = cases.awaitStatus(kind, "url-1");

@@ -14,6 +14,7 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -27,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For which input a Job counts. The tests play Kubernetes' controllers. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface JobCases {
     Workshop shop();
 
@@ -169,8 +169,8 @@ interface JobCases {
         shop().client.delete(Workshop.APPS, shop().key("a"), DeleteOptions.DEFAULT);
         shop().start(Controller.of(APP)
                 .owns(V1Job.class)
-                .finalizer("example.com/f")
-                .reconcile(seen -> seen.deleting() ? planJob(seen).release("example.com/f") : Plan.withoutStatus()));
+                .reconcile(seen -> Plan.withoutStatus())
+                .cleanup("example.com/f", JobCases::planJob));
         collectJob();
         awaitJob();
         assertThat(shop().get(Workshop.APPS, "a").keySet()).isNotEmpty();
@@ -185,6 +185,7 @@ interface JobCases {
 
     @Test
     default void aJobIsNotRememberedWhileTheFormerOneHasItsName() {
+        shop().select(Defaults.V0_2);
         shop().start(Controller.of(APP)
                 .owns(V1Job.class)
                 .reconcile(seen -> seen.remembered("started").orElse("").equals(text(seen))

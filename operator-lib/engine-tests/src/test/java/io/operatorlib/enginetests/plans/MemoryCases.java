@@ -13,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
@@ -37,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is remembered has happened, and stays. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
+@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface MemoryCases {
     record Backup() implements ExternalAction {}
 
@@ -85,6 +86,7 @@ interface MemoryCases {
 
     @Test
     default void anActionThatWaitsIsNotRemembered() {
+        shop().select(Defaults.V0_2);
         shop().start(backups(new AtomicInteger(), plan -> Plan.of(Status.of("")).when(false, plan)));
         shop().declare("a", "1");
 
@@ -96,6 +98,7 @@ interface MemoryCases {
 
     @Test
     default void anActionThatFailsIndependentlyIsNotRemembered() {
+        shop().select(Defaults.V0_2);
         var failing = Plan.of(Status.of("")).run(new Unhandled());
         shop().start(backups(
                 new AtomicInteger(),
@@ -107,6 +110,7 @@ interface MemoryCases {
 
     @Test
     default void aValueThatWaitsDoesNotStopAReplaceableWorkload() {
+        shop().select(Defaults.V0_2);
         shop().start(Controller.of(APP).owns(V1StatefulSet.class).reconcile(seen -> {
             var pods = Workshop.deployment(seen, new V1Container().image("db"))
                     .getSpec()
@@ -195,6 +199,7 @@ interface MemoryCases {
 
     @Test
     default void anActionThatItsPartHasRememberedHoldsNothingBack() {
+        shop().select(Defaults.V0_2);
         var runs = new AtomicInteger();
         var once = Plan.of(Status.of("")).run(new Backup()).remember("done", "yes");
         shop().start(Controller.of(APP)
@@ -255,6 +260,7 @@ interface MemoryCases {
     @ParameterizedTest
     @CsvSource({"map,true", "unserved,true", "job,false", "map before a job,false", "create,false", "outage,false"})
     default void aValueWaitsForARefusedIndependentPartUnlessThatOnlyApplies(String form, boolean stored) {
+        shop().select(Defaults.V0_2);
         var unserved = Kind.of("absent.example.com", "v1", "Monitor", Spec.class, Status.class);
         shop().refuse("/a-late", "{'reason':'ServiceUnavailable','message':'try again'}");
         shop().start(Controller.of(APP).reconcile(seen -> {

@@ -20,6 +20,7 @@ import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
@@ -37,15 +38,23 @@ interface OwnerCases {
     Workshop shop();
 
     private static Controller<Spec, Status> mapNamedBySpec() {
-        return Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> {
-            var meta = !seen.meta().name().equals("keeper")
-                    ? seen.ownedMeta(text(seen))
-                    : new V1ObjectMeta().name(text(seen));
-            return Plan.of(Status.of(seen.owned(V1ConfigMap.class).isEmpty() ? "" : "observed"))
-                    .apply(new V1ConfigMap()
-                            .metadata(meta)
-                            .putDataItem("of", seen.meta().name()));
-        });
+        return Controller.of(APP).owns(V1ConfigMap.class).reconcile(OwnerCases::planMap);
+    }
+
+    private static Plan<Status> planMap(Observed<Spec, Status> seen) {
+        var meta =
+                !seen.meta().name().equals("keeper") ? seen.ownedMeta(text(seen)) : new V1ObjectMeta().name(text(seen));
+        return Plan.of(Status.of(seen.owned(V1ConfigMap.class).isEmpty() ? "" : "observed"))
+                .apply(new V1ConfigMap()
+                        .metadata(meta)
+                        .putDataItem("of", seen.meta().name()));
+    }
+
+    /** Goes on with the same plans after the deletion, in a cleanup that never ends. */
+    private void startBeyondDeletion(Controller<Spec, Status> controller, Reconciler<Spec, Status> plans) {
+        shop().start(controller
+                .reconcile(plans)
+                .cleanup(CleanupCases.FINALIZER, seen -> plans.reconcile(seen).waitUntil(false, "the test ends")));
     }
 
     private String author(String map) {
@@ -134,7 +143,7 @@ interface OwnerCases {
 
     @Test
     default void aChildThatLostItsReferenceIsAdoptedUnlessItsOwnerIsBeingDeleted() {
-        shop().start(mapNamedBySpec());
+        startBeyondDeletion(Controller.of(APP).owns(V1ConfigMap.class), OwnerCases::planMap);
         shop().declare("first", "login");
         String orphan = "{'metadata':{'ownerReferences':null}}";
         BooleanSupplier owned = () -> !Json.list(shop().get(MAPS, "login"), "metadata", "ownerReferences")
@@ -153,14 +162,15 @@ interface OwnerCases {
     @Test
     default void aPatchAdoptsNothingForAnOwnerThatIsBeingDeleted() {
         shop().create(MAPS, "{'metadata':{'name':'login'}}");
-        shop().start(Controller.of(APP)
-                .watches(
-                        V1ConfigMap.class,
-                        (app, map) -> "login".equals(map.getMetadata().getName()))
-                .reconcile(seen -> Plan.of(Status.of(""))
+        startBeyondDeletion(
+                Controller.of(APP)
+                        .watches(
+                                V1ConfigMap.class,
+                                (app, map) -> "login".equals(map.getMetadata().getName())),
+                seen -> Plan.of(Status.of(""))
                         .patch(
                                 seen.watched(V1ConfigMap.class).get(0),
-                                Map.of("metadata", Map.of("ownerReferences", List.of(seen.ownerReference()))))));
+                                Map.of("metadata", Map.of("ownerReferences", List.of(seen.ownerReference())))));
         shop().declare("first", "");
         assertThat(Json.list(shop().get(MAPS, "login"), "metadata", "ownerReferences"))
                 .hasSize(1);

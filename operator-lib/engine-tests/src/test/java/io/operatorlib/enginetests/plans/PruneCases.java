@@ -15,12 +15,14 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Selection;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -32,10 +34,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whose a child is, and when it may be pruned. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
+@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface PruneCases {
     Workshop shop();
 
@@ -60,6 +63,7 @@ interface PruneCases {
     @ParameterizedTest
     @CsvSource({"false,false", "false,true", "true,true"})
     default void reorderedControllersPruneOnlyWhatWasTurnedOff(boolean namedBefore, boolean namedAfter) {
+        shop().select(namedBefore ? LatestRules.DEFAULTS : Defaults.V0_2);
         shop().start(part("web", namedBefore), part("db", namedBefore));
         shop().declare("a", "web db");
         shop().await("both maps", () -> hasMap("a-web") && hasMap("a-db"));
@@ -67,6 +71,7 @@ interface PruneCases {
         shop().stop();
         shop().submit("a", "db");
 
+        shop().select(namedAfter ? LatestRules.DEFAULTS : Defaults.V0_2);
         shop().start(part("db", namedAfter), part("web", namedAfter));
 
         shop().await("a-web is pruned", () -> !hasMap("a-web"));
@@ -92,7 +97,7 @@ interface PruneCases {
         shop().declare("a", "web db");
         shop().stop();
 
-        shop().start(Operator.named("addon").controller(part("web", false)));
+        shop().start(LatestRules.operator("addon").controller(part("web", false)));
         shop().declare("a", "db web");
 
         assertThat(hasMap("a-db")).isTrue();
@@ -101,6 +106,7 @@ interface PruneCases {
 
     @Test
     default void aChildStaysWhileItsReplacementFailsOrWaits() {
+        shop().select(Defaults.V0_2);
         shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))
                 .independently(Plan.<Status>withoutStatus().when(!text(seen).equals("late"), map(seen, text(seen))))
                 .prune()));
@@ -149,7 +155,7 @@ interface PruneCases {
     @Test
     default void nothingIsPrunedWhileAWatchedNamespaceIsSkipped() {
         String other = shop().addNamespace();
-        var operator = Operator.named("apps")
+        var operator = LatestRules.operator("apps")
                 .crd(Crd.hub(APP))
                 .skipForbiddenNamespaces()
                 .controller(owner().watches(V1Secret.class, secret -> Set.of(shop().key("a")))
@@ -197,9 +203,11 @@ interface PruneCases {
         shop().awaitOutcome("True");
     }
 
-    @Test
-    default void withExplicitRemovalACustomResourceIsPrunedOnlyByItsKind() {
+    @ParameterizedTest
+    @EnumSource(names = {"V0_2", "V0_4"})
+    default void withExplicitRemovalACustomResourceIsPrunedOnlyByItsKind(Defaults rules) {
         shop().start(Operator.named("apps")
+                .defaults(rules)
                 .crd(Crd.hub(APP))
                 .options(ControllerOptions.of(APP).explicitRemoval())
                 .controller(Controller.of(APP).owns(APP).reconcile(seen -> switch (text(seen)) {
@@ -215,8 +223,10 @@ interface PruneCases {
         assertThat(shop().get(APPS, "a-data").isEmpty()).isTrue();
     }
 
-    @Test
-    default void aChildThatAReleaseMovesToAnotherControllerStays() {
+    @ParameterizedTest
+    @EnumSource(names = {"V0_2", "V0_4"})
+    default void aChildThatAReleaseMovesToAnotherControllerStays(Defaults rules) {
+        shop().select(rules);
         shop().start(owner().reconcile("web", seen -> map(seen, "db").prune()));
         shop().declare("a", "db");
         String database = Json.uid(shop().get(MAPS, "a-db"));
@@ -256,6 +266,7 @@ interface PruneCases {
 
     @Test
     default void aWithdrawnBindingIsPrunedWhileOtherKindsWait() {
+        shop().select(Defaults.V0_2);
         shop().start(owner().owns(V1RoleBinding.class)
                 .reconcile(seen -> grant(seen)
                         .when(text(seen).equals("ann"), map(seen, text(seen)))
@@ -271,6 +282,7 @@ interface PruneCases {
     @ParameterizedTest
     @ValueSource(strings = {"late", "TYPO"})
     default void aBindingStaysWhileAnotherOneWaitsOrFollowsAFailure(String successor) {
+        shop().select(Defaults.V0_2);
         shop().start(owner().owns(V1RoleBinding.class)
                 .reconcile(seen -> Plan.of(Status.of(""))
                         .independently(map(seen, text(seen)).when(!text(seen).equals("late"), grant(seen)))

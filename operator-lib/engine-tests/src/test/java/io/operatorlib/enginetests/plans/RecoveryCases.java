@@ -22,6 +22,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a plan must not lose when it leaves something out, and the ways out that a blocked plan names. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
+@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface RecoveryCases {
     Workshop shop();
 
@@ -66,15 +67,18 @@ interface RecoveryCases {
                 .spec(new V1JobSpec().template(new V1PodTemplateSpec().spec(pod.restartPolicy("Never"))));
     }
 
-    private void startWith(Reconciler<Spec, Status> reconciler) {
-        shop().start(Controller.of(APP)
+    private static Controller<Spec, Status> ownerWith(Reconciler<Spec, Status> reconciler) {
+        return Controller.of(APP)
                 .owns(V1ConfigMap.class)
                 .owns(V1Secret.class)
                 .owns(V1Job.class)
                 .owns(V1StatefulSet.class)
-                .finalizer(FINALIZER)
                 .handles(CleanupCases.Notify.class, (action, seen, context) -> {})
-                .reconcile(reconciler));
+                .reconcile(reconciler);
+    }
+
+    private void startWith(Reconciler<Spec, Status> reconciler) {
+        shop().start(ownerWith(reconciler));
     }
 
     private void awaitMessage(String part) {
@@ -90,6 +94,7 @@ interface RecoveryCases {
     }
 
     private void startRememberedJob(boolean rollout) {
+        shop().select(Defaults.V0_2);
         startWith(seen -> {
             var once = blank().apply(settings(seen, "script"))
                     .and(rollout ? blank().apply(Rollout.of(seen, task(seen))) : blank().apply(task(seen)))
@@ -150,8 +155,9 @@ interface RecoveryCases {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    default void nothingIsPrunedWhileASecretIsRenewed(boolean prunesFirst) {
+    @CsvSource({"V0_4, false", "V0_2, false", "V0_2, true"})
+    default void nothingIsPrunedWhileASecretIsRenewed(Defaults rules, boolean prunesFirst) {
+        shop().select(rules);
         startWith(seen -> {
             var generate = blank().generate(credentials(seen, "login").renewable());
             var rest = (seen.owned(V1Secret.class).isEmpty() ? blank() : blank().apply(settings(seen, "data"))).prune();
@@ -184,6 +190,7 @@ interface RecoveryCases {
 
     @Test
     default void aSecretThatIsNotRetainedIsRotatedByItsName() {
+        shop().select(Defaults.V0_2);
         startWith(seen ->
                 blank().generate(credentials(seen, text(seen))).apply(database(seen, "a-" + text(seen), "1Gi")));
         shop().declare("a", "old");
@@ -231,6 +238,7 @@ interface RecoveryCases {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aCleanupRightAfterARestoreSeesTheRetainedSecret(boolean deletes) {
+        shop().select(Defaults.V0_2); // these rules find the Secret in the plan without the deletion
         Reconciler<Spec, Status> reconciler = seen -> seen.deleting()
                 ? seen.owned(V1Secret.class, "a-login")
                         .filter(any -> deletes)
@@ -239,7 +247,7 @@ interface RecoveryCases {
                         .release(FINALIZER)
                 : blank().finalizer(FINALIZER)
                         .generate(credentials(seen, "login").retained());
-        startWith(reconciler);
+        shop().start(ownerWith(reconciler).finalizer(FINALIZER));
         shop().declare("a", "");
         shop().stop();
         var secret = shop().get(SECRETS, "a-login");
@@ -251,7 +259,7 @@ interface RecoveryCases {
         shop().restore(APPS, resource, shop().namespace, true);
         remove(APPS, "a");
 
-        startWith(reconciler);
+        shop().start(ownerWith(reconciler).finalizer(FINALIZER));
 
         awaitGone(APPS, "a");
         assertThat(shop().get(SECRETS, "a-login").get("data")).isEqualTo(deletes ? null : secret.get("data"));
@@ -259,6 +267,7 @@ interface RecoveryCases {
 
     @Test
     default void anActionThatIsRememberedAfterAChildDoesNotStopPruning() {
+        shop().select(Defaults.V0_2);
         startWith(seen -> blank().apply(settings(seen, text(seen)))
                 .when(
                         seen.remembered("done").isEmpty(),
@@ -271,22 +280,24 @@ interface RecoveryCases {
         awaitGone(MAPS, "a-old");
     }
 
-    private void startWithCleanup(Function<Observed<Spec, Status>, Plan<Status>> cleanup) {
-        startWith(seen -> blank().apply(settings(seen, "data").putDataItem(text(seen), "1"))
-                .and(seen.deleting() ? cleanup.apply(seen).release(FINALIZER) : blank().finalizer(FINALIZER)));
+    private void startWithInferredCleanup(Function<Observed<Spec, Status>, Plan<Status>> cleanup) {
+        shop().select(Defaults.V0_2);
+        shop().start(ownerWith(seen -> blank().apply(settings(seen, "data").putDataItem(text(seen), "1"))
+                        .and(seen.deleting() ? cleanup.apply(seen).release(FINALIZER) : blank().finalizer(FINALIZER)))
+                .finalizer(FINALIZER));
         shop().declare("a", "valid");
     }
 
     @Test
     default void aCleanupThatWaitsForeverNamesTheWayOut() {
-        startWithCleanup(seen -> blank().when(false, blank().run(new CleanupCases.Notify())));
+        startWithInferredCleanup(seen -> blank().when(false, blank().run(new CleanupCases.Notify())));
         remove(APPS, "a");
         awaitMessage("remove the finalizer by hand");
     }
 
     @Test
     default void anInvalidUpdateCanBeCorrectedDuringTheDeletion() {
-        startWithCleanup(seen -> blank());
+        startWithInferredCleanup(seen -> blank());
         shop().declare("a", "not valid");
         remove(APPS, "a");
         awaitMessage("correct the spec");
@@ -296,7 +307,8 @@ interface RecoveryCases {
 
     @Test
     default void aCleanupJobInATerminatingNamespaceNamesTheWayOut() {
-        startWithCleanup(seen -> blank().create(task(seen)));
+        shop().start(ownerWith(seen -> blank()).cleanup(FINALIZER, seen -> blank().create(task(seen))));
+        shop().declare("a", "valid");
         shop().refuse(
                         "/jobs",
                         "{'reason':'Forbidden','message':'no','details':{'causes':[{'reason':'NamespaceTerminating'}]}}");

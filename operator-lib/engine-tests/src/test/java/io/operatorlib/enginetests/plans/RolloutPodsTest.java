@@ -13,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -21,6 +22,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -54,6 +56,7 @@ class RolloutPodsTest {
 
     private final Sim sim = Sim.seeded(1);
     private SimCluster cluster;
+    private Defaults rules = LatestRules.DEFAULTS;
 
     @TempDir
     Path folder;
@@ -68,6 +71,7 @@ class RolloutPodsTest {
     /** @param allowed whether the generated roles keep their rules for pods and claims */
     private void start(boolean allowed, Reconciler<Spec, Status> reconciler) throws IOException {
         var operator = Operator.named("apps")
+                .defaults(rules)
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1StatefulSet.class)
@@ -225,13 +229,16 @@ class RolloutPodsTest {
         assertThat(said("Ready")).startsWith("True");
     }
 
-    @Test
-    void podsThatCannotBeReadGetTheirGracePeriod() throws IOException {
+    /** With {@code V0_4}, the label of the completed revision is a later write of the workload, which begins a second period. */
+    @ParameterizedTest
+    @CsvSource({"V0_3, 45", "V0_4, 105"})
+    void podsThatCannotBeReadGetTheirGracePeriod(Defaults selected, int seconds) throws IOException {
+        rules = selected;
         start(false, RolloutPodsTest::web);
         submit("off");
         sim.pass(Duration.ofSeconds(29));
         assertThat(said("Ready")).startsWith("False");
-        settle();
+        sim.pass(Duration.ofSeconds(seconds));
         assertThat(said("Ready")).startsWith("True").contains("may not list pods");
     }
 

@@ -5,6 +5,7 @@ import static io.operatorlib.enginetests.plans.Workshop.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Container;
@@ -19,8 +20,10 @@ import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Rollout;
 import io.operatorlib.Step;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
@@ -35,7 +38,13 @@ class RolloutTest {
     private final Observed<Spec, Status> empty = app().build();
 
     private static Observed.Builder<Spec, Status> app() {
-        return Observed.of(APP, "default", "a", new Spec(""));
+        return Observed.of(APP, "default", "a", new Spec("")).defaults(LatestRules.DEFAULTS);
+    }
+
+    private static List<Step> stepsOf(Rollout rollout) {
+        var step = (Step.Perform)
+                Iterables.getOnlyElement(Plan.withoutStatus().apply(rollout).steps());
+        return ((RolloutSteps) step.act()).steps();
     }
 
     private <O extends KubernetesObject> O workload(Class<O> type, String spec) {
@@ -85,7 +94,7 @@ class RolloutTest {
     void aJobOfAnEarlierReleaseIsNotRunAgain() {
         var job = workload(V1Job.class, "parallelism:1");
         var rollout = Rollout.of(observed(V1Job.class, job, "active:1"), job);
-        assertThat(Plan.withoutStatus().apply(rollout).steps()).singleElement().isInstanceOf(Step.Patch.class);
+        assertThat(stepsOf(rollout)).singleElement().isInstanceOf(Step.Patch.class);
     }
 
     /** If this fails, an upgrade of the library would run users' Jobs again. */
@@ -94,11 +103,7 @@ class RolloutTest {
         var job = workload(V1Job.class, "template:{spec:{containers:[{name:c,resources:{limits:{cpu:'500m'}}}]}}");
         var rollout = Rollout.of(empty, job);
         assertThat(List.of(
-                        ((Step.Remember) Plan.withoutStatus()
-                                        .apply(rollout)
-                                        .steps()
-                                        .get(0))
-                                .key(),
+                        ((Step.Remember) stepsOf(rollout).get(0)).key(),
                         rollout.desired().getMetadata().getAnnotations().get("operatorlib.io/revision"),
                         rollout.oncePer("x")
                                 .desired()

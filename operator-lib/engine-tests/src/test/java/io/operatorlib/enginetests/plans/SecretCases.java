@@ -17,6 +17,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -30,10 +31,13 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Generated Secrets beside other steps, other owners and earlier volumes. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
+@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface SecretCases {
     Workshop shop();
 
@@ -52,12 +56,12 @@ interface SecretCases {
                 .orElse("none")));
     }
 
+    private static Controller<Spec, Status> secretOwner(Reconciler<Spec, Status> reconciler) {
+        return Controller.of(APP).owns(V1Secret.class).owns(V1StatefulSet.class).reconcile(reconciler);
+    }
+
     private void operate(Reconciler<Spec, Status> reconciler) {
-        shop().start(Controller.of(APP)
-                .owns(V1Secret.class)
-                .owns(V1StatefulSet.class)
-                .finalizer(CleanupCases.FINALIZER)
-                .reconcile(reconciler));
+        shop().start(secretOwner(reconciler));
     }
 
     private JsonObject stored() {
@@ -132,6 +136,7 @@ interface SecretCases {
 
     @Test
     default void secretGetsNewEntriesOfItsTemplateAndKeepsExistingOnes() {
+        shop().select(Defaults.V0_2);
         operate(seen -> report(seen).generate(varying(seen)));
         shop().declare("a", "x");
         shop().declare("a", "y");
@@ -140,9 +145,12 @@ interface SecretCases {
         assertThat(Json.text(stored(), "data", "user")).isEqualTo("eA==");
     }
 
-    @Test
-    default void secretThatIsSyncedFollowsItsTemplate() {
-        operate(seen -> report(seen).generate(varying(seen).synced()));
+    @ParameterizedTest
+    @EnumSource(names = {"V0_2", "V0_4"})
+    default void secretThatIsSyncedFollowsItsTemplate(Defaults rules) {
+        shop().select(rules);
+        operate(seen ->
+                report(seen).generate(rules == Defaults.V0_2 ? varying(seen).synced() : varying(seen)));
         shop().declare("a", "x");
         String first = storedPassword();
         shop().patch(SECRETS, "a-login", "{'metadata':{'labels':{'mine':'1'}}}");
@@ -214,6 +222,7 @@ interface SecretCases {
 
     @Test
     default void secretRotationWaitsForAFinalizer() {
+        shop().select(Defaults.V0_2);
         operate(seen -> seen.owned(V1Secret.class, "a-login")
                 .filter(any -> !seen.remembered("round").orElse(text(seen)).equals(text(seen)))
                 .map(report(seen)::delete)
@@ -241,11 +250,16 @@ interface SecretCases {
     }
 
     private void operateBesideAnEarlierClaim() {
+        shop().start(prepareEarlierClaim(seen -> password(seen).retained()));
+    }
+
+    /** Creates a claim, and returns a controller whose database would mount the claim. */
+    private Controller<Spec, Status> prepareEarlierClaim(Function<Observed<?, ?>, GeneratedSecret> secret) {
         shop().create(
                         CLAIMS,
                         "{'metadata':{'name':'data-a-db-0','labels':{'app':'a'}},"
                                 + "'spec':{'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1Gi'}}}}");
-        operate(seen -> {
+        return secretOwner(seen -> {
             var container = new V1Container()
                     .name("db")
                     .image("db:1")
@@ -259,7 +273,7 @@ interface SecretCases {
                     .addVolumeClaimTemplatesItem(
                             Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), "1Gi", null));
             return switch (text(seen)) {
-                case "before" -> report(seen).generate(password(seen)).apply(set);
+                case "before" -> report(seen).generate(secret.apply(seen)).apply(set);
                 case "retained" ->
                     report(seen)
                             .generate(password(seen).retained())
@@ -267,11 +281,11 @@ interface SecretCases {
                                     seen.owned(V1Secret.class).isEmpty()
                                             ? report(seen)
                                             : report(seen).apply(set));
-                case "other" -> report(seen).generate(password(seen)).apply(set.metadata(seen.childMeta("cache")));
-                case "after" -> report(seen).apply(set).generate(password(seen));
+                case "other" -> report(seen).generate(secret.apply(seen)).apply(set.metadata(seen.childMeta("cache")));
+                case "after" -> report(seen).apply(set).generate(secret.apply(seen));
                 default ->
                     seen.owned(V1Secret.class).isEmpty()
-                            ? report(seen).generate(password(seen))
+                            ? report(seen).generate(secret.apply(seen))
                             : report(seen).apply(set);
             };
         });
@@ -296,7 +310,8 @@ interface SecretCases {
 
     @Test
     default void secretThatAnEarlierVolumeHoldsBackDoesNotBlockTheDeletion() {
-        operateBesideAnEarlierClaim();
+        shop().select(Defaults.V0_2);
+        shop().start(prepareEarlierClaim(SecretCases::password).finalizer(CleanupCases.FINALIZER));
         shop().declare("a", "before");
         shop().patch(APPS, "a", "{'metadata':{'finalizers':['" + CleanupCases.FINALIZER + "']}}");
         shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
@@ -316,6 +331,7 @@ interface SecretCases {
 
     @Test
     default void secretIsRotatedOnceBesideAnUnrelatedFailure() {
+        shop().select(Defaults.V0_2);
         operate(seen -> {
             String round = text(seen).substring(0, 1);
             var other = new V1Secret().metadata(seen.childMeta(text(seen)));
@@ -370,6 +386,7 @@ interface SecretCases {
 
     @Test
     default void secretIsRotatedOnceWhileALaterPartWaits() {
+        shop().select(Defaults.V0_2);
         operate(seen -> {
             String round = text(seen).substring(0, 1);
             return seen.owned(V1Secret.class, "a-login")
@@ -391,6 +408,7 @@ interface SecretCases {
 
     @Test
     default void secretThatExistsHoldsNothingBackWhileItsStepWaits() {
+        shop().select(Defaults.V0_2);
         operate(seen -> report(seen)
                 .when(text(seen).equals("ready"), report(seen).generate(password(seen)))
                 .remember("text", text(seen)));

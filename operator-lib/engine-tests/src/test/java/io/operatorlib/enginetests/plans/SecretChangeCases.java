@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that patch or delete the Secret of a {@code generate} step, which the operator has made or a user has supplied. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 interface SecretChangeCases {
     Workshop shop();
 
@@ -40,10 +40,7 @@ interface SecretChangeCases {
     }
 
     private void manageSecrets(Reconciler<Spec, Status> reconciler) {
-        shop().start(Controller.of(APP)
-                .owns(V1Secret.class)
-                .finalizer(FINALIZER)
-                .reconcile(reconciler));
+        shop().start(Controller.of(APP).owns(V1Secret.class).reconcile(reconciler));
     }
 
     private void supplyLogin() {
@@ -67,21 +64,22 @@ interface SecretChangeCases {
         shop().awaitOutcome("True");
         assertThat(readLogin()).isEqualTo("eA==");
         assertThat(shop().get(SECRETS, "a-second").keySet()).isEmpty();
-        assertThat(shop().said("a", "Remembered")).doesNotContain("a-login");
+        assertThat(shop().said("a", "Remembered"))
+                .contains("secret.a-third", "/a-third=")
+                .doesNotContain("secret.a-login", "/a-login=");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aCleanupThatWaitsUntilItsSecretsAreGoneEndsAndSparesTheSuppliedOne(boolean stillGenerates) {
         supplyLogin();
-        manageSecrets(seen -> {
-            var generate = Plan.of(Status.of("")).generate(named(seen, "login").retained());
-            if (!seen.deleting()) {
-                return generate.finalizer(FINALIZER);
-            }
-            var cleanup = stillGenerates ? generate.and(deleteAllBut(seen, "")) : deleteAllBut(seen, "");
-            return seen.owned(V1Secret.class).isEmpty() ? cleanup : cleanup.finalizer(FINALIZER);
-        });
+        Reconciler<Spec, Status> generate =
+                seen -> Plan.of(Status.of("")).generate(named(seen, "login").retained());
+        shop().start(Controller.of(APP).owns(V1Secret.class).reconcile(generate).cleanup(FINALIZER, seen -> {
+            var cleanup =
+                    stillGenerates ? generate.reconcile(seen).and(deleteAllBut(seen, "")) : deleteAllBut(seen, "");
+            return cleanup.waitUntil(seen.owned(V1Secret.class).isEmpty(), "the Secrets are gone");
+        }));
         shop().declare("a", "");
 
         shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
@@ -92,6 +90,7 @@ interface SecretChangeCases {
 
     @Test
     default void aSuppliedSecretIsNotRotated() {
+        shop().select(Defaults.V0_2);
         supplyLogin();
         manageSecrets(seen -> {
             boolean due = !seen.remembered("round").orElse(text(seen)).equals(text(seen));

@@ -22,10 +22,10 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -34,6 +34,7 @@ import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -162,7 +163,7 @@ interface StatusCases {
     }
 
     private static Controller<Spec, Status> reporting(String type) {
-        return Controller.of(APP).reconcile(seen -> {
+        return Controller.of(APP).reconcile(type.toLowerCase(Locale.ROOT), seen -> {
             if (text(seen).equals(type + " fails")) {
                 throw new IllegalStateException(text(seen));
             }
@@ -198,7 +199,7 @@ interface StatusCases {
     @Test
     default void twoOperatorsOfOneKindKeepEachOthersConditionsAndFailures() {
         shop().start(reporting("Deployed"));
-        shop().start(Operator.named("backups").controller(reporting("Saved")));
+        shop().start(LatestRules.operator("backups").controller(reporting("Saved")));
         neitherHidesTheOther();
     }
 
@@ -244,7 +245,7 @@ interface StatusCases {
     @Test
     default void aStatusWithItsOwnConditionsAndAModelAsSpecHasThemAndReconciled() {
         var budgets = Kind.of("plans.example.com", "v1", "Budget", V1ResourceQuotaSpec.class, Own.class);
-        shop().start(Operator.named("budgets")
+        shop().start(LatestRules.operator("budgets")
                 .crd(Crd.hub(budgets))
                 .controller(Controller.of(budgets)
                         .reconcile(seen -> Plan.of(new Own(List.of(new V1Condition()

@@ -74,7 +74,7 @@ final class ProgramOperator {
         if (program.has(Feature.REMOTE) && !program.is(Trait.REMOTE_UNWATCHED)) {
             watched.add("remote");
         }
-        var operator = Operator.named("apps").crd(Crd.hub(kind));
+        var operator = Operator.named("apps").defaults(Defaults.V0_2).crd(Crd.hub(kind));
         operator = program.is(Trait.V0_3) ? operator.defaults(Defaults.V0_3) : operator;
         operator = program.is(Trait.V0_4) ? operator.defaults(Defaults.V0_4) : operator;
         for (int number : now.controllers()) {

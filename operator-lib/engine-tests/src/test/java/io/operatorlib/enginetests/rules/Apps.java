@@ -31,6 +31,7 @@ import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.Sim;
@@ -82,7 +83,7 @@ final class Apps implements AutoCloseable {
     }
 
     void start(Reconciler<Spec, Status> reconciler) {
-        start(Defaults.V0_3, controller().reconcile(reconciler));
+        start(LatestRules.DEFAULTS, controller().reconcile(reconciler));
     }
 
     /** Starts an operator, in place of the one that runs. */

@@ -26,6 +26,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -158,7 +159,7 @@ class ClaimMarkTest {
     void aJobThatEndsWhileTheOperatorIsAwayCountsAlthoughTheNextPlanPrunesIt() {
         start(Form.JOB, /* onClaim= */ true);
         createAndAwaitJob();
-        apps.start(Defaults.V0_4, Controller.of(APP).reconcile(seen -> Plan.withoutStatus()));
+        apps.start(LatestRules.DEFAULTS, Controller.of(APP).reconcile(seen -> Plan.withoutStatus()));
         apps.declare("a", "suspended");
         assertThat(readMark(0)).isEmpty();
 
@@ -277,7 +278,7 @@ class ClaimMarkTest {
     @Test
     void theJobGoesWithItsClaimAlthoughThePlanWaitsForThatClaim() {
         apps.start(
-                Defaults.V0_4,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(seen -> plan().apply(claim(seen, "data"))
                                 .applyAndWait(
@@ -306,7 +307,7 @@ class ClaimMarkTest {
     @Test
     void anotherKeyIsOtherWorkAlthoughTheJobAndTheTextStay() {
         apps.start(
-                Defaults.V0_4,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(seen -> plan().apply(claim(seen, "data"))
                                 .applyAndWait(job(seen, "migrate")
@@ -321,7 +322,7 @@ class ClaimMarkTest {
     @Test
     void aCleanupCanDeleteTheClaimAfterItsWork() {
         apps.start(
-                Defaults.V0_4,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(seen -> plan().apply(claim(seen, "data")))
                         .cleanup(FINALIZER, seen -> {
@@ -344,7 +345,7 @@ class ClaimMarkTest {
     @Test
     void severalMarksSurviveTheFirstApplyOfACreatedClaim() {
         var keys = List.of("one", "two", "three", "four", "five", "six");
-        apps.start(Defaults.V0_4, controller().reconcile(seen -> {
+        apps.start(LatestRules.DEFAULTS, controller().reconcile(seen -> {
             var plan =
                     seen.owned(V1PersistentVolumeClaim.class).isEmpty() ? plan().create(claim(seen, "data")) : plan();
             plan = seen.spec().text().equals("applied") ? plan.apply(claim(seen, "data")) : plan;
@@ -369,21 +370,21 @@ class ClaimMarkTest {
             return plan().apply(job(seen, "tool").onceOn(mark, seen.spec().text()))
                     .runOnceOn(mark, "other", new Call("import"));
         };
-        apps.start(Defaults.V0_4, controller().reconcile(twice));
+        apps.start(LatestRules.DEFAULTS, controller().reconcile(twice));
         apps.declare("a", "");
         assertThat(apps.reconciled("a")).contains("needs 1 to 4096 characters");
         apps.declare("a", "dump");
         assertThat(apps.reconciled("a")).contains("two steps write the mark import of the claim a-data");
         apps.start(Defaults.V0_2, controller().reconcile(twice));
         assertThat(apps.reconciled("a")).contains("add .defaults(Defaults.V0_4)");
-        apps.start(Defaults.V0_4, Controller.of(APP).owns(V1Job.class).reconcile(twice));
+        apps.start(LatestRules.DEFAULTS, Controller.of(APP).owns(V1Job.class).reconcile(twice));
         assertThat(apps.reconciled("a")).contains("add .referencesLocal(V1PersistentVolumeClaim.class");
     }
 
     /** With a plain status, nothing but the claim survives {@code kubectl replace}. */
     private void start(Form form, boolean onClaim) {
         apps.start(
-                onClaim ? Defaults.V0_4 : Defaults.V0_3,
+                onClaim ? LatestRules.DEFAULTS : Defaults.V0_3,
                 ControllerOptions.of(APP).plainStatus(),
                 Controller.of(APP)
                         .owns(V1StatefulSet.class)

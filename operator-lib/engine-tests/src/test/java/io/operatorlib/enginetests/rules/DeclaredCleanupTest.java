@@ -20,6 +20,7 @@ import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -78,7 +79,7 @@ class DeclaredCleanupTest {
     @ValueSource(strings = {"Orphan", "Foreground"})
     void aCleanupThatNeedsItsServerEndsAfterEachKindOfDeletion(String propagation) {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(DeclaredCleanupTest::serve)
                         .cleanup(
@@ -103,7 +104,7 @@ class DeclaredCleanupTest {
     @Test
     void aResourceThatWasNeverReadyCanBeDeleted() {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(seen ->
                                 plan().applyAndWait(server(seen, "broken")).apply(job(seen, "schema")))
@@ -120,7 +121,7 @@ class DeclaredCleanupTest {
     @ValueSource(strings = {"rollout", "applied", "created", "failure", "wait"})
     void anUnfinishedIndependentPartKeepsTheFinalizer(String step) {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(seen -> plan())
                         .cleanup(
@@ -146,11 +147,13 @@ class DeclaredCleanupTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void eachDeletionWaitsForAJobOfItsOwnAlthoughThatHasNoOwner(boolean created) {
-        apps.start(Defaults.V0_3, Controller.of(APP).reconcile(seen -> plan()).cleanup(FINALIZER, seen -> {
-            V1Job export =
-                    Apps.plainJob(new V1ObjectMeta().name("export"), seen.spec().text());
-            return (created ? plan().create(export) : plan().apply(export)).run(new Call("drop"));
-        }));
+        apps.start(
+                LatestRules.DEFAULTS,
+                Controller.of(APP).reconcile(seen -> plan()).cleanup(FINALIZER, seen -> {
+                    V1Job export = Apps.plainJob(
+                            new V1ObjectMeta().name("export"), seen.spec().text());
+                    return (created ? plan().create(export) : plan().apply(export)).run(new Call("drop"));
+                }));
 
         for (String image : List.of("export", "export", "broken")) {
             apps.declare("a", image);
@@ -165,7 +168,7 @@ class DeclaredCleanupTest {
     @Test
     void aResourceThatWasRescuedFromItsDeletionGetsANewLastBackup() {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(seen -> plan())
                         .cleanup(
@@ -186,7 +189,7 @@ class DeclaredCleanupTest {
     @Test
     void aFinalizerFollowsItsConditionAndCleanupsRunInTheirOrder() {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(DeclaredCleanupTest::serve)
                         .cleanup(
@@ -222,13 +225,14 @@ class DeclaredCleanupTest {
     @SuppressWarnings("deprecation")
     void whatHasNoDefaultIsDemandedWhenTheOperatorIsBuilt() {
         var plain = controller().reconcile(seen -> plan());
-        var operator = Operator.named("apps").defaults(Defaults.V0_3);
+        var operator = LatestRules.operator("apps");
 
         assertThatThrownBy(() -> operator.controller(plain.finalizer(FINALIZER)))
                 .hasMessageContaining(".cleanup(");
         assertThatThrownBy(() -> Operator.named("apps")
+                        .defaults(Defaults.V0_2)
                         .controller(plain.finalizer(FINALIZER))
-                        .defaults(Defaults.V0_3))
+                        .defaults(LatestRules.DEFAULTS))
                 .hasMessageContaining(".cleanup(");
         assertThatThrownBy(() -> operator.controller(plain).controller(plain)).hasMessageContaining(".reconcile(name,");
         assertThatThrownBy(() -> operator.controller(controller().cleanup(FINALIZER, seen -> plan())))
@@ -256,7 +260,7 @@ class DeclaredCleanupTest {
     @Test
     void readyNamesTheStepForWhichTheCleanupWaitsNow() {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller()
                         .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")))
                         .cleanup(

@@ -16,6 +16,7 @@ import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -75,7 +76,7 @@ class FailedPollTest {
     @Test
     void theFailureEndsAlthoughThePlanIsEmpty() {
         down = true;
-        apps.start(Defaults.V0_4, polling().reconcile(seen -> Plan.withoutStatus()));
+        apps.start(LatestRules.DEFAULTS, polling().reconcile(seen -> Plan.withoutStatus()));
         apps.declare("a", "");
         apps.declare("b", "");
         assertThat(apps.reconciled("a")).startsWith("False PollFailed");
@@ -99,7 +100,7 @@ class FailedPollTest {
                     return new Remote("");
                 })
                 .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")));
-        apps.start(Defaults.V0_4, slow);
+        apps.start(LatestRules.DEFAULTS, slow);
         apps.declare("a", "small");
 
         apps.cluster.edit(APP, "a", spec -> new Spec("large"));
@@ -110,13 +111,13 @@ class FailedPollTest {
         assertThat(apps.reconciled("a")).startsWith("True");
 
         JsonObject before = apps.get("a");
-        apps.start(Defaults.V0_4, slow);
+        apps.start(LatestRules.DEFAULTS, slow);
         assertThat(apps.get("a")).isEqualTo(before);
 
         down = true;
         apps.declare("a", "huge");
         before = apps.get("a");
-        apps.start(Defaults.V0_4, slow);
+        apps.start(LatestRules.DEFAULTS, slow);
         assertThat(apps.get("a")).isEqualTo(before);
     }
 
@@ -124,7 +125,7 @@ class FailedPollTest {
     void aHarmlessFailureOfAStepDoesNotHideThePoll() {
         down = true;
         apps.start(
-                Defaults.V0_4,
+                LatestRules.DEFAULTS,
                 ControllerOptions.of(APP).readyDespite(Outcome.Failed::writes),
                 polling().reconcile(seen -> follow(seen).independently(part -> part.apply(Apps.map(seen, "INVALID")))));
 
@@ -136,7 +137,7 @@ class FailedPollTest {
     @Test
     void aMissingObjectIsAnAnswer() {
         apps.start(
-                Defaults.V0_4,
+                LatestRules.DEFAULTS,
                 Controller.of(APP)
                         .reads(
                                 V1Secret.class,
@@ -155,7 +156,7 @@ class FailedPollTest {
     /** What another step can undo is read back, where a record would say that "off" has run already. */
     @Test
     void aPolledMaintenanceModeEndsAfterTheRevertOfAFailedMigration() {
-        apps.start(Defaults.V0_4, polling().reconcile(seen -> {
+        apps.start(LatestRules.DEFAULTS, polling().reconcile(seen -> {
             var migration = job(seen, seen.spec().text()).oncePer(seen.spec().text());
             return converge(seen, migration.complete() ? "off" : "on").applyAndWait(migration);
         }));

@@ -24,6 +24,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Rollout;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -77,7 +78,7 @@ class RecordLifeTest {
     @Test
     void pruningForgetsNoJobOfAnotherController() {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller().reconcile("search", RecordLifeTest::search),
                 controller().reconcile("other", seen -> plan().prune()));
         apps.declare("a", "on");
@@ -108,7 +109,7 @@ class RecordLifeTest {
     void theRecordsInANamespaceGoWithIt() {
         var sandbox = APP.clusterScoped();
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 Controller.of(sandbox).owns(V1Namespace.class).owns(V1Job.class).reconcile(seen -> {
                     var secret = new V1Secret().metadata(seen.childMeta("login").namespace("a-dev"));
                     var stage = plan().apply(new V1Namespace().metadata(seen.childMeta("dev")))
@@ -165,7 +166,7 @@ class RecordLifeTest {
     void twoControllersCannotShareTheKeyOfAnAction() {
         Reconciler<Spec, Status> register = seen -> plan().runOnce("registered", "yes", new Call("register"));
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 controller().reconcile("one", register),
                 controller().reconcile("two", register));
 
@@ -252,7 +253,7 @@ class RecordLifeTest {
         apps.start(Defaults.V0_2, databases());
         apps.declare("a", "");
         JsonObject export = apps.export("a", "a");
-        apps.start(Defaults.V0_3, databases());
+        apps.start(LatestRules.DEFAULTS, databases());
         assertThat(apps.export("a", "a"))
                 .as("the upgrade changes no annotation")
                 .isEqualTo(export);
@@ -267,7 +268,7 @@ class RecordLifeTest {
     @CsvSource({"first-size, True", "another-key, False Recreated"})
     void anExportAsksNothingIfTheAuthorKeepsAllItsValues(String secondKey, String reconciled) {
         apps.start(
-                Defaults.V0_3,
+                LatestRules.DEFAULTS,
                 ControllerOptions.of(APP).keepsWhenRecreated("first-text").keepsWhenRecreated(secondKey),
                 controller()
                         .reconcile(seen -> plan().remember(
@@ -289,7 +290,7 @@ class RecordLifeTest {
 
     @Test
     void anExportThatIsDeletedWithoutAnAnswerCleansNothingUp() {
-        apps.start(Defaults.V0_3, databases());
+        apps.start(LatestRules.DEFAULTS, databases());
         apps.declare("a", "");
         JsonObject export = apps.export("a", "a");
         apps.delete("a");
@@ -304,7 +305,7 @@ class RecordLifeTest {
 
     @Test
     void aRestoreKeepsTheValuesAlthoughItsManagedFieldsComeLater() {
-        apps.start(Defaults.V0_3, databases());
+        apps.start(LatestRules.DEFAULTS, databases());
         apps.declare("a", "");
         JsonObject saved = apps.get("a");
         JsonObject export = apps.export("a", "a");
@@ -323,7 +324,7 @@ class RecordLifeTest {
         apps.start(Defaults.V0_2, databases());
         apps.declare("a", "");
 
-        for (Defaults defaults : List.of(Defaults.V0_3, Defaults.V0_2, Defaults.V0_3)) {
+        for (Defaults defaults : List.of(LatestRules.DEFAULTS, Defaults.V0_2, LatestRules.DEFAULTS)) {
             apps.start(defaults, databases());
             assertThat(apps.reconciled("a")).startsWith("True");
         }
@@ -332,7 +333,7 @@ class RecordLifeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_2, true", "V0_2, false", "V0_3, true", "V0_3, false"})
+    @CsvSource({"V0_2, true", "V0_2, false", "V0_4, true", "V0_4, false"})
     void theLabelOfAShardRunsNoJobAgain(Defaults defaults, boolean jobIsGone) {
         apps.start(defaults, controller().reconcile(seen -> {
             V1Job job = Apps.plainJob(seen.childMeta("job"), "import");

@@ -26,7 +26,7 @@ class SharedObjectsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_2, true", "V0_2, false", "V0_3, true"})
+    @CsvSource({"V0_2, true", "V0_2, false", "V0_4, true"})
     void aRetainedSecretPassesOnOnlyWhenItsResourceIsGone(Defaults defaults, boolean hasRecord) {
         apps.start(defaults, controller().reconcile(seen -> {
             var template = new V1Secret()
@@ -54,7 +54,7 @@ class SharedObjectsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_2, false, True", "V0_2, true, True", "V0_3, false, False AlreadyExists"})
+    @CsvSource({"V0_2, false, True", "V0_2, true, True", "V0_4, false, False AlreadyExists"})
     void onlyTheNewDefaultsRefuseToShareARetainedChild(Defaults defaults, boolean synced, String second) {
         apps.start(defaults, controller().reconcile(seen -> {
             var key = GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta("key")))

@@ -17,7 +17,6 @@ import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
@@ -25,6 +24,7 @@ import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Step;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
@@ -85,7 +85,7 @@ class TogetherTest {
             sim.process(
                     "operator",
                     () -> api,
-                    ports -> operator = Operator.named("apps")
+                    ports -> operator = LatestRules.operator("apps")
                             .crd(Crd.hub(APP))
                             .controller(controller)
                             .start(OperatorEnvironment.of(
@@ -249,7 +249,9 @@ class TogetherTest {
 
     @Test
     void objectsFollowWhatTheyNeedAndOtherStepsKeepTheirPlaces() {
-        var seen = Observed.of(APP, "default", "a", new Spec("x")).build();
+        var seen = Observed.of(APP, "default", "a", new Spec("x"))
+                .defaults(LatestRules.DEFAULTS)
+                .build();
         Plan<Status> plan = planChildren(seen, 1)
                 .apply(new V1RoleBinding().metadata(seen.ownedMeta("binding")))
                 .apply(new V1Role().metadata(seen.ownedMeta("role")))
@@ -286,7 +288,9 @@ class TogetherTest {
 
     @Test
     void objectsOfOneNameInSeveralNamespacesAreAGroupBeforeTheirWorkload() {
-        var seen = Observed.of(APP, "default", "a", new Spec("x")).build();
+        var seen = Observed.of(APP, "default", "a", new Spec("x"))
+                .defaults(LatestRules.DEFAULTS)
+                .build();
         Plan<Status> plan = planChildren(seen, 0);
         for (String namespace : List.of("east", "west")) {
             plan = plan.apply(
@@ -302,7 +306,9 @@ class TogetherTest {
 
     @Test
     void customKindsThatShareTheResourcesNameStillFollowTheOtherObjects() {
-        var seen = Observed.of(APP, "default", "a", new Spec("x")).build();
+        var seen = Observed.of(APP, "default", "a", new Spec("x"))
+                .defaults(LatestRules.DEFAULTS)
+                .build();
         Plan<Status> plan = planChildren(seen, 0);
         for (String kind : List.of("Monitor", "Route")) {
             plan = plan.apply(Kind.of("example.com", "v1", kind, Spec.class, Status.class)

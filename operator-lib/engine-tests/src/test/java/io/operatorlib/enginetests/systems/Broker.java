@@ -6,7 +6,6 @@ import com.google.common.reflect.Reflection;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -14,6 +13,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
@@ -84,7 +84,7 @@ final class Broker implements AutoCloseable {
                     .kind(USER, observe(ports, simulatedUsers.client(ports)))
                     .kind(QUEUE, observe(ports, simulatedQueues.client(ports)));
             extension
-                    .apply(Operator.named("tenants").defaults(Defaults.V0_4))
+                    .apply(LatestRules.operator("tenants"))
                     .crd(Crd.hub(TENANT))
                     .controller(Controller.of(TENANT)
                             .owns(V1Secret.class)

@@ -10,11 +10,10 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
@@ -288,7 +287,7 @@ class ExternalObjectsTest {
                 .manages(ExternalSystem.of(TENANT, "example.com/" + name, Meta::name)
                         .kind(QUEUE, broker.queues))
                 .reconcile(name, Broker::planQueues);
-        var operator = Operator.named("tenants").defaults(Defaults.V0_4).controller(controller.apply("one"));
+        var operator = LatestRules.operator("tenants").controller(controller.apply("one"));
 
         assertThatThrownBy(() -> operator.controller(controller.apply("two")))
                 .hasMessageContaining("put the kind into the key");

@@ -8,10 +8,10 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.PreserveUnknown;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of fields that a client does not know, and of those that nobody set. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class JsonTrapsTest {
     private final Codec codec = new Codec();
 
@@ -68,10 +67,10 @@ class JsonTrapsTest {
                     notes,
                     "{\"apiVersion\":\"demo.operatorlib.io/v1\",\"kind\":\"Note\",\"metadata\":{\"name\":\"n\"},"
                             + "\"spec\":{\"text\":\"a\",\"more\":{\"future\":1}}}");
-            cluster.operator(ports -> Operator.named("noter")
+            cluster.operator(ports -> LatestRules.operator("noter")
                     .controller(Controller.of(OLDER_NOTE)
-                            .finalizer("demo.operatorlib.io/note")
-                            .reconcile(seen -> Plan.of(new Status(1)).finalizer("demo.operatorlib.io/note")))
+                            .reconcile(seen -> Plan.of(new Status(1)))
+                            .cleanup("demo.operatorlib.io/note", seen -> Plan.withoutStatus()))
                     .start(ports.environment()));
             sim.eventually(
                     Duration.ofSeconds(30),

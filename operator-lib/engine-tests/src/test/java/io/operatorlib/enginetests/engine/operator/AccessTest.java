@@ -17,6 +17,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /** The roles that an operator's wiring gives, and the check that it has them. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class AccessTest {
     private static final Caller GREETER = Caller.user("greeter");
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
@@ -46,24 +46,19 @@ class AccessTest {
     private static final Controller<GreetingSpec, GreetingStatus> CONTROLLER = Controller.of(World.GREETING)
             .owns(V1ConfigMap.class)
             .watches(V1Secret.class, secret -> Set.of())
-            .finalizer("demo.operatorlib.io/pages")
-            .reconcile(seen -> {
-                var plan = Plan.of(new GreetingStatus(1)).event("Greeted", "hello");
+            .reconcile(seen -> Plan.of(new GreetingStatus(1))
+                    .event("Greeted", "hello")
+                    .apply(new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("a", "b"))))
+            .cleanup("demo.operatorlib.io/pages", seen -> {
+                var plan = Plan.of(new GreetingStatus(1));
                 for (V1ConfigMap page : seen.owned(V1ConfigMap.class)) {
-                    if (seen.deleting()) {
-                        plan = plan.delete(page);
-                    }
+                    plan = plan.delete(page);
                 }
-                return seen.deleting()
-                        ? plan
-                        : plan.finalizer("demo.operatorlib.io/pages")
-                                .apply(new V1ConfigMap()
-                                        .metadata(seen.childMeta("page"))
-                                        .data(Map.of("a", "b")));
+                return plan;
             });
 
     private static final Operator OPERATOR =
-            Operator.named("greeter").crd(Crd.hub(World.GREETING)).controller(CONTROLLER);
+            LatestRules.operator("greeter").crd(Crd.hub(World.GREETING)).controller(CONTROLLER);
 
     private static Map<?, ?> metadata(Object role) {
         return (Map<?, ?>) Objects.requireNonNull(((Map<?, ?>) role).get("metadata"));
@@ -166,7 +161,7 @@ class AccessTest {
 
     @Test
     void theLeaseAndTheWebhookServerNeedPermissionsInTheirOwnNamespacesOnly() {
-        var operator = Operator.named("websites")
+        var operator = LatestRules.operator("websites")
                 .leaderElection(LeaderElection.lease("websites").namespace("locks"))
                 .webhookServer(ConversionServer.behindService("websites")
                         .namespace("own")
@@ -211,7 +206,7 @@ class AccessTest {
                 .references(V1Secret.class, any -> Set.of())
                 .reconcile(seen -> Plan.withoutStatus());
 
-        assertThat(grants(Operator.named("greeter").controller(controller).rbacManifests()))
+        assertThat(grants(LatestRules.operator("greeter").controller(controller).rbacManifests()))
                 .filteredOn(grant -> grant.contains("secrets"))
                 .containsExactly("get secrets", "list secrets", "watch secrets");
     }
@@ -237,7 +232,7 @@ class AccessTest {
 
     @Test
     void bindAndEscalateAreExplainedButNotGranted() {
-        var operator = Operator.named("greeter").controller(CONTROLLER.owns(V1RoleBinding.class));
+        var operator = LatestRules.operator("greeter").controller(CONTROLLER.owns(V1RoleBinding.class));
 
         assertThat(operator.rbacManifests()).contains("\"bind\"", "\"escalate\"");
         assertThat(grants(operator)).noneMatch(grant -> grant.startsWith("bind") || grant.startsWith("escalate"));
@@ -246,7 +241,7 @@ class AccessTest {
 
     @Test
     void migrationAndEventsAboutClusterScopedResourcesReachBeyondTheWatchedNamespaces() {
-        var operator = Operator.named("greeter")
+        var operator = LatestRules.operator("greeter")
                 .namespaces(List.of("a"))
                 .crd(Crd.hub(Websites.V2).spoke(CrdVersion.of(Websites.V1)))
                 .controller(Controller.of(World.GREETING.clusterScoped()).reconcile(seen -> Plan.withoutStatus()));

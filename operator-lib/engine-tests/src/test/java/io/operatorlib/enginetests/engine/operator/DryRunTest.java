@@ -11,6 +11,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.compat.Rules;
@@ -37,7 +38,7 @@ class DryRunTest {
 
     private final List<ExternalAction> performed = new ArrayList<>();
 
-    private final Operator operator = Operator.named("greeter")
+    private final Operator operator = LatestRules.operator("greeter")
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)
                     .polls(Weather.class, Duration.ofSeconds(3), seen -> new Weather("blue"))
@@ -116,7 +117,7 @@ class DryRunTest {
         try (var world = new World()) {
             IntStream.range(0, 20).forEach(i -> world.greet("hello-" + i, "a"));
 
-            assertThat(runCommand(world, World.GREETING, Defaults.V0_4).lines())
+            assertThat(runCommand(world, World.GREETING, LatestRules.DEFAULTS).lines())
                     .filteredOn(line -> !line.startsWith(" "))
                     .hasSize(20)
                     .allMatch(line -> line.endsWith("/status"));

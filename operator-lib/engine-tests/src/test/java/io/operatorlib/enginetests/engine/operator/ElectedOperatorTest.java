@@ -6,9 +6,9 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -103,7 +103,7 @@ class ElectedOperatorTest {
         replicas.add(replica);
         replica.process = world.sim.process(name, () -> world.server.as(Caller.user(name, Caller.MASTERS)), ports -> {
             replica.scheduler = ports.scheduler();
-            replica.running = Operator.named("greeter")
+            replica.running = LatestRules.operator("greeter")
                     .controller(controller)
                     .leaderElection(ELECTION.identity(name))
                     .start(ports.environment().meterRegistry(replica.meters));

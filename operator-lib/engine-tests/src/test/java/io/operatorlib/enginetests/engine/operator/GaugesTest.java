@@ -6,9 +6,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.Measure;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -37,7 +37,7 @@ class GaugesTest {
     }
 
     private void start(World world) {
-        var operator = Operator.named("greeter")
+        var operator = LatestRules.operator("greeter")
                 .controller(Controller.of(World.GREETING)
                         .gauges(GaugesTest::measures)
                         .reconcile(seen -> Plan.of(new GreetingStatus(1))));

@@ -6,9 +6,9 @@ import com.sun.management.ThreadMXBean;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.operatorlib.Controller;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.engine.caches.Caches;
@@ -57,7 +57,7 @@ class GrowthTest {
             return world.sim.process(
                     name,
                     () -> world.server.as(Caller.user("greeter", Caller.MASTERS)),
-                    ports -> Operator.named("greeter")
+                    ports -> LatestRules.operator("greeter")
                             .leaderElection(LeaderElection.lease("greeter"))
                             .controller(Controller.of(World.GREETING)
                                     .owns(V1ConfigMap.class)
@@ -100,7 +100,9 @@ class GrowthTest {
             try (var run = new Run(resources, 1)) {
                 var leader = run.start("first");
                 Cost start = run.minute();
-                assertThat(start.writes()).as("a child, a status and an Event").isEqualTo(3L * resources);
+                assertThat(start.writes())
+                        .as("a child, an Event, and a status before and after the first poll")
+                        .isEqualTo(4L * resources);
                 assertThat(start.reconciles()).isLessThanOrEqualTo(4 * resources);
                 assertThat(run.minute()).as("at rest").isEqualTo(new Cost(0, 0, 0, start.parallelPolls()));
                 costs.add(start);
@@ -124,7 +126,7 @@ class GrowthTest {
         try (var run = new Run(1, 100)) {
             run.start("first");
             Cost start = run.minute();
-            assertThat(start.writes()).isEqualTo(102);
+            assertThat(start.writes()).isEqualTo(103);
             assertThat(start.reconciles()).isLessThanOrEqualTo(5);
         }
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.RealScheduler;
@@ -30,7 +30,7 @@ class LifecycleTest {
             var calls = new AtomicInteger();
             world.greet("hello", "a");
             // of the two kinds that are watched only one is served
-            world.start(Operator.named("greeter")
+            world.start(LatestRules.operator("greeter")
                     .controller(Controller.of(Kind.of(
                                     "not.served.io", "v1", "Nothing", World.GreetingSpec.class, GreetingStatus.class))
                             .reconcile(seen -> Plan.withoutStatus()))
@@ -79,7 +79,7 @@ class LifecycleTest {
         var before = Thread.getAllStackTraces().keySet();
         var scheduler = new RealScheduler();
         var server = ApiServer.create(scheduler);
-        var operator = Operator.named("maps")
+        var operator = LatestRules.operator("maps")
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
                         .reconcile(seen -> Plan.withoutStatus()));
         for (int round = 0; round < 2; round++) {
@@ -115,7 +115,7 @@ class LifecycleTest {
                 throw new NoSuchMethodError("okhttp3.Headers.iterator()");
             }
         };
-        var running = Operator.named("maps")
+        var running = LatestRules.operator("maps")
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
                         .reconcile(seen -> Plan.withoutStatus()))
                 .start(OperatorEnvironment.of(withOldLibrary, scheduler));

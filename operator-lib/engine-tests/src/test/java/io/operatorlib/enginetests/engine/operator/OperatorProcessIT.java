@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.RealScheduler;
@@ -62,7 +62,7 @@ class OperatorProcessIT {
         private Greeter() {}
 
         public static void main(String[] args) {
-            Operator.named("greeter")
+            LatestRules.operator("greeter")
                     .crd(Crd.hub(World.GREETING))
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)

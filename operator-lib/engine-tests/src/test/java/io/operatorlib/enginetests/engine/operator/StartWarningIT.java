@@ -12,6 +12,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 class StartWarningIT {
     @Test
     void startWarnsOnlyIfTheOperatorHasAPartThatItOmits() throws InterruptedException {
-        var plain = Operator.named("warned")
+        var plain = LatestRules.operator("warned")
                 .crd(Crd.hub(World.GREETING))
                 .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
         var withSource = plain.options(ControllerOptions.of(World.GREETING).eventSource(trigger -> {}));

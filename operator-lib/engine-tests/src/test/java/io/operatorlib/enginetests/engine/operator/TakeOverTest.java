@@ -6,10 +6,10 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.UntypedKind;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -60,7 +60,7 @@ class TakeOverTest {
     }
 
     private SimProcess start(String name, boolean elected) {
-        var operator = Operator.named("greeter")
+        var operator = LatestRules.operator("greeter")
                 .controller(Controller.of(World.GREETING)
                         .owns(V1ConfigMap.class)
                         .owns(NOT_INSTALLED)

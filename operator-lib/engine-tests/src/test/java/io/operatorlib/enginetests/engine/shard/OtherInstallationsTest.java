@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
+import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Shard;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.SimProcess;
@@ -25,12 +27,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Of several installations one acts on a resource at a time, and the last one that did cleans it up. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class OtherInstallationsTest {
     private static final String FINALIZER = "example.com/account";
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final LeaderElection LEASE = LeaderElection.lease("greeter");
-    private static final Operator PLAIN = Operator.named("greeter").withoutHttpServer();
+    private static final Operator PLAIN = LatestRules.operator("greeter").withoutHttpServer();
     private static final Operator ELECTED = PLAIN.leaderElection(LEASE.namespace("default"));
     private static final Operator INSTALLED = PLAIN.leaderElection(LEASE.namespace("kube-system"));
     private static final Operator SHARD = ELECTED.shard(Shard.named("rest").withLabels("!region"));
@@ -62,7 +63,6 @@ class OtherInstallationsTest {
 
     private SimProcess start(String name, Operator operator, Caller caller) {
         var whole = operator.controller(Controller.of(World.GREETING)
-                .finalizer(FINALIZER)
                 .handles(Act.class, (action, seen, context) -> {
                     if (seen.deleting()) {
                         cleaners.add(name);
@@ -70,14 +70,16 @@ class OtherInstallationsTest {
                         turns.add(name);
                     }
                 })
-                .reconcile(seen -> {
-                    assertThat(seen.meta().annotations().keySet()).noneMatch(key -> key.startsWith("cleanup."));
-                    var plan = Plan.<World.GreetingStatus>withoutStatus();
-                    return (seen.deleting() ? plan : plan.finalizer(FINALIZER))
-                            .run(new Act(seen.meta().generation()));
-                }));
+                .reconcile(OtherInstallationsTest::act)
+                .cleanup(FINALIZER, OtherInstallationsTest::act));
         return world.sim.process(
                 name, () -> world.server.as(caller), ports -> running.put(name, whole.serve(ports.environment())));
+    }
+
+    private static Plan<World.GreetingStatus> act(Observed<World.GreetingSpec, World.GreetingStatus> seen) {
+        assertThat(seen.meta().annotations().keySet()).noneMatch(key -> key.startsWith("cleanup."));
+        return Plan.<World.GreetingStatus>withoutStatus()
+                .run(new Act(seen.meta().generation()));
     }
 
     private void keepEditing(int seconds) {

@@ -6,13 +6,13 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Shard;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -46,7 +46,7 @@ class ShardsOnRealServerIT {
     private final List<RunningOperator> running = new ArrayList<>();
 
     private void start(KubeApi api, String name, String labels, String fields) {
-        running.add(Operator.named("shops")
+        running.add(LatestRules.operator("shops")
                 .crd(Crd.hub(SHOP).selectableFields(".spec.region"))
                 .shard(Shard.named(name).withLabels(labels).withFields(fields))
                 .controller(Controller.of(SHOP).owns(V1ConfigMap.class).reconcile(seen -> {

@@ -16,6 +16,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Shard;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -43,7 +44,6 @@ import testsupport.Sampled;
 import testsupport.Samples;
 
 /** Each resource is reconciled by one shard at a time, and a move neither removes nor repeats anything. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class ShardsTest {
     private static final String HELD = "greeter.operatorlib.io/held-by";
     private static final String FINALIZER = "example.com/account";
@@ -76,10 +76,6 @@ class ShardsTest {
         int pages = seen.owned(V1ConfigMap.class).size();
         var plan = Plan.of(new GreetingStatus(pages));
         var open = seen.externalState(Boolean.class).known();
-        if (seen.deleting()) {
-            return plan.run(new Account(false));
-        }
-        plan = plan.finalizer(FINALIZER);
         if ("none".equals(seen.spec().text())) {
             return plan;
         }
@@ -89,13 +85,17 @@ class ShardsTest {
                 : plan.create(new V1ConfigMap().metadata(seen.childMeta(Long.toHexString(seen.nonce()))));
     }
 
+    private Plan<GreetingStatus> cleanUp(String process, Observed<GreetingSpec, GreetingStatus> seen) {
+        reconciles.add(process + " " + seen.meta().name());
+        return Plan.<GreetingStatus>withoutStatus().run(new Account(false));
+    }
+
     private SimProcess start(String name, UnaryOperator<Operator> settings) {
         meters.put(name, new SimpleMeterRegistry());
         return world.sim.process(name, () -> world.server.as(Caller.user(name, Caller.MASTERS)), ports -> {
-            var operator = settings.apply(Operator.named("greeter"))
+            var operator = settings.apply(LatestRules.operator("greeter"))
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)
-                            .finalizer(FINALIZER)
                             .polls(
                                     Boolean.class,
                                     MINUTE,
@@ -110,7 +110,8 @@ class ShardsTest {
                                 }
                             })
                             .gauges(greeting -> List.of(Measure.of("greeting.known", true)))
-                            .reconcile(seen -> reconcile(name, seen)));
+                            .reconcile(seen -> reconcile(name, seen))
+                            .cleanup(FINALIZER, seen -> cleanUp(name, seen)));
             running.put(name, operator.start(ports.environment().meterRegistry(meters(name))));
         });
     }
@@ -252,7 +253,7 @@ class ShardsTest {
         actionTime = Duration.ofSeconds(10);
         world.greet("hello", "one");
         start("east", EAST);
-        var idle = Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus());
+        var idle = Controller.of(World.GREETING).reconcile("idle", seen -> Plan.withoutStatus());
         start("rest", operator -> operator.shard(REST).controller(idle));
         world.sim.pass(Duration.ofSeconds(5));
         move("hello", "tokyo");
@@ -357,7 +358,7 @@ class ShardsTest {
         world.greet("hello", "none");
         world.greet("far", "none");
         move("far", "tokyo");
-        world.start(Operator.named("greeter")
+        world.start(LatestRules.operator("greeter")
                 .shard(REST)
                 .controller(Controller.of(World.GREETING)
                         .watches(World.GREETING, (greeting, other) -> true)
@@ -410,7 +411,7 @@ class ShardsTest {
     }
 
     private static Operator idle() {
-        return Operator.named("greeter")
+        return LatestRules.operator("greeter")
                 .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
     }
 

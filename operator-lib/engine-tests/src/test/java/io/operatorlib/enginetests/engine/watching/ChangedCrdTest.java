@@ -10,6 +10,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -30,7 +31,7 @@ class ChangedCrdTest {
                     new GreetingStatus(requireNonNull(seen.spec().pages()).size())));
 
     private static Operator operator(CrdPolicy policy) {
-        return Operator.named("greeter")
+        return LatestRules.operator("greeter")
                 .crd(Crd.hub(World.GREETING))
                 .crdPolicy(policy)
                 .controller(PAGES);
@@ -122,6 +123,8 @@ class ChangedCrdTest {
             world.sim.eventually(
                     World.SOON, "it is ready again", () -> world.running.get(0).ready());
             assertThat(pagesIn(world, "other")).isEqualTo(2);
+            world.settle("hello", "False SpecPruned");
+            world.patchGreeting("hello", "{'spec':{'text':'two'}}");
             assertCounted(world, 0);
             world.sim.quiet(LONG);
         }
@@ -195,7 +198,7 @@ class ChangedCrdTest {
         var kind = Kind.<CardSpec, Void>of("demo.operatorlib.io", "v1", "Card", CardSpec.class, Void.class);
         String path = "/apis/demo.operatorlib.io/v1/namespaces/default/cards/hello-card";
         try (var world = new World()) {
-            world.start(Operator.named("greeter")
+            world.start(LatestRules.operator("greeter")
                     .crd(Crd.hub(kind))
                     .crdPolicy(CrdPolicy.APPLY)
                     .controller(Controller.of(World.GREETING)

@@ -7,13 +7,13 @@ import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
@@ -88,7 +88,7 @@ class KindsOnClustersIT {
 
         Trial(KubeApi api) {
             client = new KubeClient(api);
-            operator = Operator.named("shops")
+            operator = LatestRules.operator("shops")
                     .crd(Crd.hub(SHOP))
                     .crd(Crd.hub(CARD))
                     .controller(Controller.of(SHOP).owns(CARD).owns(MONITOR).reconcile(KindsOnClustersIT::reconcile))

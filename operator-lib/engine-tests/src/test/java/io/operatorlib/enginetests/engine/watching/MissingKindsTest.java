@@ -27,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A controller whose children have a kind that is not installed yet, or was removed. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class MissingKindsTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -170,13 +169,8 @@ class MissingKindsTest {
             installMonitors(world);
             world.start(Controller.of(World.GREETING)
                     .owns(MONITOR)
-                    .finalizer("example.com/monitor")
-                    .reconcile(seen -> {
-                        if (!seen.deleting()) {
-                            return Plan.of(new GreetingStatus(1))
-                                    .finalizer("example.com/monitor")
-                                    .apply(monitor(seen));
-                        }
+                    .reconcile(seen -> Plan.of(new GreetingStatus(1)).apply(monitor(seen)))
+                    .cleanup("example.com/monitor", seen -> {
                         Plan<GreetingStatus> plan = Plan.withoutStatus();
                         for (var each : seen.owned(MONITOR)) {
                             plan = plan.delete(each);

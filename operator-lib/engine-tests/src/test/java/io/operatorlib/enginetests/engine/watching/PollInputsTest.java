@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -36,6 +38,9 @@ class PollInputsTest {
     /** For each reconcile the text of the spec and the answer. */
     private final List<String> seen = new ArrayList<>();
 
+    /** Turns off the retries, so that only a changed input repeats a failed poll. */
+    private boolean expectsFailedPolls;
+
     @AfterEach
     void end() {
         world.close();
@@ -44,15 +49,18 @@ class PollInputsTest {
     private void start(
             Controller<GreetingSpec, GreetingStatus> controller,
             ExternalStateSource<GreetingSpec, GreetingStatus, String> source) {
-        world.start(controller
-                .polls(Answer.class, RARELY, from -> {
-                    polls.incrementAndGet();
-                    return new Answer(source.poll(from));
-                })
-                .reconcile(from -> {
-                    seen.add(text(from) + ":" + describe(from.externalState(Answer.class)));
-                    return Plan.of(new GreetingStatus(1));
-                }));
+        var options = ControllerOptions.of(World.GREETING);
+        world.start(LatestRules.operator("greeter")
+                .controller(controller
+                        .polls(Answer.class, RARELY, from -> {
+                            polls.incrementAndGet();
+                            return new Answer(source.poll(from));
+                        })
+                        .reconcile(from -> {
+                            seen.add(text(from) + ":" + describe(from.externalState(Answer.class)));
+                            return Plan.of(new GreetingStatus(1));
+                        }))
+                .options(expectsFailedPolls ? options.expectsFailedPolls() : options));
         world.greet("hello", "one");
         world.settle("hello");
     }
@@ -134,6 +142,7 @@ class PollInputsTest {
 
     @Test
     void aFailureOfAnEarlierSpecIsNotReportedForTheNewOne() {
+        expectsFailedPolls = true;
         start(from -> {
             world.schedulerOfOperator().sleep(Duration.ofSeconds(text(from).equals("one") ? 60 : 3));
             return text(from);
@@ -164,16 +173,28 @@ class PollInputsTest {
     void aPollWaitsForTheObjectsThatTheSpecNames() {
         secret("one", "first");
         secret("two", "second");
-        start(readingTheNamedSecret(), PollInputsTest::logIn);
+        var answers = new ArrayList<String>();
+        start(readingTheNamedSecret(), from -> {
+            String answer = logIn(from);
+            answers.add(text(from) + ":" + answer);
+            return answer;
+        });
 
         edit("two", MOMENT);
 
         assertThat(seen).isSubsetOf("one:pending", "one:first", "two:second").endsWith("two:second");
-        assertThat(polls).hasValue(2);
+        assertThat(answers)
+                .as("each poll has had its Secret")
+                .hasSize(polls.get())
+                .containsOnly("one:first", "two:second");
+        assertThat(polls)
+                .as("a poll that begins while its Secret arrives is repeated")
+                .hasValueBetween(2, 3);
     }
 
     @Test
     void aPollIsRepeatedWhenTheSecretThatItReadsArrivesOrChanges() {
+        expectsFailedPolls = true;
         start(readingTheNamedSecret(), PollInputsTest::logIn);
         assertThat(seen).endsWith("one:failed");
 
@@ -188,6 +209,7 @@ class PollInputsTest {
 
     @Test
     void aFailedPollIsRepeatedWhenAWatchedSecretArrivesEvenWhileItRuns() {
+        expectsFailedPolls = true;
         start(Controller.of(World.GREETING).watches(V1Secret.class, (greeting, secret) -> true), from -> {
             world.schedulerOfOperator().sleep(Duration.ofSeconds(2));
             return password(from.watched(V1Secret.class).get(1)).text();
@@ -215,6 +237,7 @@ class PollInputsTest {
 
     @Test
     void anInputThatAlwaysChangesDoesNotFloodASystemThatFails() {
+        expectsFailedPolls = true;
         var counter = new AtomicInteger();
         start(
                 Controller.of(World.GREETING)

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
@@ -117,7 +117,7 @@ class ReferencesOnRealServerIT {
         var events = new CopyOnWriteArrayList<String>();
         var key = new ResourceKey("default", name);
         secret(client, key, "1");
-        RunningOperator operator = Operator.named("greeter")
+        RunningOperator operator = LatestRules.operator("greeter")
                 .crd(Crd.hub(World.GREETING))
                 .controller(controller)
                 .start(OperatorEnvironment.of(new Recorder(api, events), scheduler));

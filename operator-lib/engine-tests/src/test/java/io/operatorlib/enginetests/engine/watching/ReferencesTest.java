@@ -18,11 +18,11 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -192,7 +192,8 @@ class ReferencesTest {
         site.secret("a", "1");
         world.greet("g0", "vault/a");
         world.greet("g1", "a");
-        site.start(Operator.named("greeter").namespaces(List.of("default")).controller(Way.DECLARED.controller()));
+        site.start(
+                LatestRules.operator("greeter").namespaces(List.of("default")).controller(Way.DECLARED.controller()));
 
         assertShown(-1, 1);
         assertThat(site.reconciled("g0"))
@@ -207,7 +208,7 @@ class ReferencesTest {
         var forbidden = new ApiFault.Refuse(
                 request -> request.path().contains("/namespaces/vault/"), 403, "Forbidden", Duration.ZERO);
         world.sim.begin(forbidden);
-        site.start(Operator.named("greeter")
+        site.start(LatestRules.operator("greeter")
                 .namespaces(List.of("default", "vault"))
                 .skipForbiddenNamespaces()
                 .controller(Way.DECLARED.controller()));

@@ -11,6 +11,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -127,7 +128,7 @@ final class SecretsWorld implements AutoCloseable {
     }
 
     void start(Controller<?, ?> controller) {
-        start(Operator.named("greeter").controller(controller));
+        start(LatestRules.operator("greeter").controller(controller));
     }
 
     void start(Operator operator) {

@@ -7,10 +7,10 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -50,7 +50,7 @@ class SelectionTest {
             var meters = new SimpleMeterRegistry();
             world.sim.operator(
                     () -> world.server.as(Caller.user("greeter", Caller.MASTERS)),
-                    ports -> Operator.named("greeter")
+                    ports -> LatestRules.operator("greeter")
                             .controller(Controller.of(World.GREETING)
                                     .owns(Selection.of(V1ConfigMap.class).transform(Page.class, Page::of))
                                     .reconcile(seen -> Plan.of(new GreetingStatus(seen.owned(Page.class).stream()

@@ -9,6 +9,7 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -34,6 +35,7 @@ class UnknownCausesTest {
     private final List<Optional<Cause>> causes = new ArrayList<>();
     private Callable<Answer> source = () -> new Answer("fine");
     private boolean touch;
+    private String firstOutcome = "True Reconciled";
 
     @AfterEach
     void end() {
@@ -49,7 +51,7 @@ class UnknownCausesTest {
             return now ? plan.run(new Touch()).requeueAfter(Duration.ofSeconds(1)) : plan;
         }));
         world.greet("hello", "login");
-        world.settle("hello");
+        world.settle("hello", firstOutcome);
     }
 
     private void startPolling() {
@@ -108,6 +110,7 @@ class UnknownCausesTest {
         source = () -> {
             throw new NoClassDefFoundError("com/example/Driver");
         };
+        firstOutcome = "False PollFailed";
         startPolling();
         world.sim.pass(Duration.ofMinutes(6));
 
@@ -145,7 +148,8 @@ class UnknownCausesTest {
 
     @Test
     void aUnitTestGivesACauseOrGetsTheUsualOne() {
-        var builder = Observed.of(World.GREETING, "default", "hello", new GreetingSpec("a", List.of()));
+        var builder = Observed.of(World.GREETING, "default", "hello", new GreetingSpec("a", List.of()))
+                .defaults(LatestRules.DEFAULTS);
         assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Cause.Type.NOT_POLLED));
 
         builder.externalState(Answer.class, ExternalState.unknown("slow"), Cause.of(Cause.Type.TIMEOUT));

@@ -1,11 +1,14 @@
 package io.operatorlib.kubectl.internal.commands;
 
+import io.operatorlib.kubectl.internal.base.Backups;
+import io.operatorlib.kubectl.internal.base.Plugin;
+import io.operatorlib.kubectl.internal.base.Resources;
+import io.operatorlib.kubectl.internal.base.Wait;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -15,10 +18,6 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "backup", description = "Take a snapshot now, and wait until it is verified.")
 final class BackupCommand extends ChangeCommand {
-    /** Failures that may pass without a user. */
-    private static final Set<String> PASSING =
-            Set.of("PodNotRunning", "StoreUnavailable", "EtcdUnreachable", "Interrupted", "SnapshotFailed");
-
     @Option(
             names = "--backup",
             paramLabel = "BACKUP",
@@ -51,7 +50,7 @@ final class BackupCommand extends ChangeCommand {
         var wait = new Wait(host, timeout);
         var stored = await(kubectl, wait, Resources.BACKUPS, written, current -> {
             var ready = current.condition("Ready");
-            if (hasFailed(current, wait)) {
+            if (Backups.hasFailed(current, wait)) {
                 throw giveUp(kubectl, written, Resources.describe(ready));
             }
             wait.show(Resources.describe(ready));
@@ -65,13 +64,6 @@ final class BackupCommand extends ChangeCommand {
         deleteEarlierCopies(kubectl, store);
         print(snapshot, List.of("Stored " + Store.describe(snapshot, host.now())));
         return 0;
-    }
-
-    /** Tells whether further waiting for an EtcdBackup is pointless. */
-    static boolean hasFailed(Doc backup, Wait wait) {
-        boolean failing = backup.is("status.phase", "Failing") || backup.is("status.phase", "Suspended");
-        return wait.lasts("failing", failing)
-                || (failing && !PASSING.contains(backup.condition("Ready").text("reason")));
     }
 
     /** Their snapshots stay, until the maximum age of a schedule is reached. */

@@ -1,5 +1,8 @@
 package io.operatorlib.kubectl.internal.commands;
 
+import io.operatorlib.kubectl.internal.base.OperatorPresence;
+import io.operatorlib.kubectl.internal.base.Plugin;
+import io.operatorlib.kubectl.internal.base.Wait;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;

@@ -1,5 +1,8 @@
 package io.operatorlib.kubectl.internal.commands;
 
+import io.operatorlib.kubectl.internal.base.Plugin;
+import io.operatorlib.kubectl.internal.base.Resources;
+import io.operatorlib.kubectl.internal.base.Subcommand;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
@@ -31,7 +34,7 @@ abstract class ClusterCommand extends Subcommand {
     }
 
     @Override
-    final int execute() {
+    protected final int execute() {
         if (needsName() && clusterName.isEmpty()) {
             terminal.tell(
                     "error: name the cluster. To list them: " + plugin.kubectl().suggest("get", "etcd"));

@@ -1,8 +1,10 @@
 package io.operatorlib.kubectl.internal.commands;
 
+import io.operatorlib.kubectl.internal.base.Plugin;
 import io.operatorlib.kubectl.internal.io.Host;
 import io.operatorlib.kubectl.internal.io.LocalHost;
 import io.operatorlib.kubectl.internal.io.Terminal;
+import io.operatorlib.kubectl.internal.migration.MigrateCommand;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;

@@ -3,6 +3,7 @@ package io.operatorlib.kubectl.internal.commands;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.kubectl.internal.base.Resources;
 import io.operatorlib.kubectl.internal.io.Doc;
 import java.net.URLEncoder;
 import java.util.Base64;

@@ -2,6 +2,9 @@ package io.operatorlib.kubectl.internal.commands;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.operatorlib.kubectl.internal.base.OperatorPresence;
+import io.operatorlib.kubectl.internal.base.Plugin;
+import io.operatorlib.kubectl.internal.base.Resources;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;

@@ -1,5 +1,9 @@
 package io.operatorlib.kubectl.internal.commands;
 
+import io.operatorlib.kubectl.internal.base.Backups;
+import io.operatorlib.kubectl.internal.base.OperatorPresence;
+import io.operatorlib.kubectl.internal.base.Plugin;
+import io.operatorlib.kubectl.internal.base.Resources;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;

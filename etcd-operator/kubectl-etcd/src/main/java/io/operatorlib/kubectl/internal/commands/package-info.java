@@ -1,4 +1,7 @@
-/** The commands of {@code kubectl etcd}. They read resources, and write those that a user could write. */
+/**
+ * The entry point of {@code kubectl etcd}, and its commands except {@code migrate}. They read resources, and write those that a user
+ * could write.
+ */
 @NullMarked
 package io.operatorlib.kubectl.internal.commands;
 

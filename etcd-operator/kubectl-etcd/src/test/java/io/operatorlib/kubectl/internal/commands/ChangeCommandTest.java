@@ -2,6 +2,7 @@ package io.operatorlib.kubectl.internal.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.kubectl.internal.base.Resources;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Interruption;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.operatorlib.kubectl.internal.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.kubectl.internal.base.Resources;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Host;
 import io.operatorlib.kubectl.internal.io.Kubectl;
@@ -21,42 +22,42 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A machine with virtual time, whose kubectl serves objects from memory. It begins with the healthy cluster shop/db. */
-final class FakeHost implements Host {
-    static final String CLUSTER = "etcdclusters/db";
-    static final String LEASE = "leases/etcd-operator";
-    static final String SNAPSHOT = "20301224T023000.000Z-5f0c91ab.db";
+public final class FakeHost implements Host {
+    public static final String CLUSTER = "etcdclusters/db";
+    public static final String LEASE = "leases/etcd-operator";
+    public static final String SNAPSHOT = "20301224T023000.000Z-5f0c91ab.db";
     static final List<String> MEMBERS = List.of("db-a", "db-b", "db-c");
 
     /** By plural and name. */
-    final Map<String, Doc> objects = new LinkedHashMap<>();
+    public final Map<String, Doc> objects = new LinkedHashMap<>();
 
-    final List<Doc> created = new ArrayList<>();
-    final List<List<String>> calls = new ArrayList<>();
+    public final List<Doc> created = new ArrayList<>();
+    public final List<List<String>> calls = new ArrayList<>();
 
     /** A pattern for the verb and the plural. */
     String forbidden = "";
 
     /** Runs before and after each call of kubectl. */
-    Runnable aroundCall = () -> {};
+    public Runnable aroundCall = () -> {};
 
     /** Answers a command in a pod. */
-    Function<List<String>, Result> onExec = command -> new Result(0, "", "");
+    public Function<List<String>, Result> onExec = command -> new Result(0, "", "");
 
-    Runnable onSleep = () -> {};
+    public Runnable onSleep = () -> {};
     Supplier<String> answer = () -> "";
     Consumer<Map<String, String>> onAttach = environment -> {};
-    boolean terminal;
-    boolean leaseRenewed = true;
-    int columns = 80;
+    public boolean terminal;
+    public boolean leaseRenewed = true;
+    public int columns = 80;
     Duration clockError = Duration.ZERO;
     String log = "";
-    String jobState = "terminated";
+    public String jobState = "terminated";
 
     private Instant serverTime = Instant.parse("2030-12-24T12:00:00Z");
     private StringWriter out = new StringWriter();
     private StringWriter err = new StringWriter();
 
-    FakeHost() {
+    public FakeHost() {
         add(CLUSTER, "{spec: {size: 3, storage: {persistent: {}}}, status: {clusterId: '12e4', leader: db-a}}");
         set(CLUSTER, "metadata.creationTimestamp", "2030-01-01T00:00:00Z");
         var members = new ArrayList<Doc>();
@@ -87,7 +88,7 @@ final class FakeHost implements Host {
         store(snapshot());
     }
 
-    static Doc snapshot() {
+    public static Doc snapshot() {
         return Doc.parse("{clusterId: '12e4', revision: 7, verified: true, takenAt: '2030-12-24T02:30:00Z'}")
                 .with("key", "shop/db/" + SNAPSHOT);
     }
@@ -100,11 +101,11 @@ final class FakeHost implements Host {
                         .with("snapshots", List.of(snapshots));
     }
 
-    Doc get(String key) {
+    public Doc get(String key) {
         return objects.getOrDefault(key, Doc.NONE);
     }
 
-    void add(String key, String json) {
+    public void add(String key, String json) {
         assertThat(Doc.parse(json).exists()).as(json).isTrue();
         String name = key.split("/")[1];
         objects.put(
@@ -117,11 +118,11 @@ final class FakeHost implements Host {
                         .with("metadata.creationTimestamp", serverTime.toString()));
     }
 
-    void set(String key, String path, Object value) {
+    public void set(String key, String path, Object value) {
         objects.put(key, get(key).with(path, value));
     }
 
-    void report(String key, String type, boolean status, String reason, String message) {
+    public void report(String key, String type, boolean status, String reason, String message) {
         var conditions = new ArrayList<>(get(key).list("status.conditions"));
         conditions.removeIf(any -> any.is("type", type));
         conditions.add(Doc.of(Map.of(
@@ -141,25 +142,25 @@ final class FakeHost implements Host {
         set(key, "status.observedGeneration", get(key).number("metadata.generation"));
     }
 
-    List<String> keys(String plural) {
+    public List<String> keys(String plural) {
         return objects.keySet().stream()
                 .filter(key -> key.startsWith(plural + "/"))
                 .toList();
     }
 
     /** Runs the plugin, and returns all that it has printed. */
-    String expect(int exitCode, String words) {
+    public String expect(int exitCode, String words) {
         return expect(exitCode, List.of(words.split(" ", -1)));
     }
 
-    String expect(int exitCode, List<String> words) {
+    public String expect(int exitCode, List<String> words) {
         out = new StringWriter();
         err = new StringWriter();
         assertThat(KubectlEtcd.run(this, words)).as("%s%s", err, out).isEqualTo(exitCode);
         return (err.toString() + out).replace(System.lineSeparator(), "\n");
     }
 
-    String result() {
+    public String result() {
         return out.toString();
     }
 

@@ -24,7 +24,7 @@ import testsupport.Checkout;
  *
  * @param words those after {@code kubectl}
  */
-record PrintedCommand(FakeHost host, List<String> words) {
+public record PrintedCommand(FakeHost host, List<String> words) {
     /** What a shell passes on unchanged, but for the quotes. */
     private static final String WORD = "'[^']*'|[-\\w=,./:]+";
 
@@ -42,7 +42,7 @@ record PrintedCommand(FakeHost host, List<String> words) {
             "patch", "-n= --type= -p=");
 
     /** The first command after a label, up to the end of its line. */
-    static PrintedCommand find(FakeHost host, String screen, String label) {
+    public static PrintedCommand find(FakeHost host, String screen, String label) {
         var line =
                 Pattern.compile(Pattern.quote(label) + "(?s:.*?)kubectl (.*)").matcher(screen);
         assertThat(line.find())
@@ -59,13 +59,13 @@ record PrintedCommand(FakeHost host, List<String> words) {
     }
 
     /** Returns the screen. */
-    String runPlugin(int exitCode) {
+    public String runPlugin(int exitCode) {
         assertThat(words).startsWith("etcd").containsSequence("-n", "shop");
         return host.expect(exitCode, words.subList(1, words.size()));
     }
 
     /** Returns the keys of the objects that the command has shown or changed. */
-    List<String> runKubectl(String verb) {
+    public List<String> runKubectl(String verb) {
         assertThat(words).startsWith(verb);
         var parsed = parse(verb);
         var names = new ArrayList<>(List.of(parsed.matchedPositionalValue(0, new String[0])));

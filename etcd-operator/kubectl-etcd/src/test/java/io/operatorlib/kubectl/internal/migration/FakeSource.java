@@ -1,5 +1,6 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.migration;
 
+import io.operatorlib.kubectl.internal.commands.FakeHost;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Host;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import io.operatorlib.kubectl.internal.io.Host;
 import io.operatorlib.kubectl.internal.io.Kubectl;
@@ -15,9 +15,9 @@ import picocli.CommandLine.ScopeType;
         name = "kubectl etcd",
         description = "Shows and repairs the clusters of the etcd operator.",
         synopsisSubcommandLabel = "COMMAND")
-final class Plugin {
+public final class Plugin {
     /** They are passed on as they are. A token is not among them: it would show in the list of processes. */
-    static final List<String> KUBECTL_FLAGS = List.of(
+    public static final List<String> KUBECTL_FLAGS = List.of(
             "--context",
             "--kubeconfig",
             "--cluster",
@@ -27,7 +27,7 @@ final class Plugin {
             "--request-timeout",
             "--cache-dir");
 
-    enum Format {
+    public enum Format {
         text,
         json
     }
@@ -53,7 +53,7 @@ final class Plugin {
             paramLabel = "FORMAT",
             scope = ScopeType.INHERIT,
             description = "text or json.")
-    Format format = Format.text;
+    public Format format = Format.text;
 
     @Option(
             names = {"-h", "--help"},
@@ -65,19 +65,19 @@ final class Plugin {
     @Option(names = "--version", versionHelp = true, description = "Show the version of the plugin.")
     boolean version;
 
-    final Host host;
+    public final Host host;
     private final List<String> flags = new ArrayList<>();
 
-    Plugin(Host host) {
+    public Plugin(Host host) {
         this.host = host;
     }
 
-    static String describeVersion() {
+    public static String describeVersion() {
         return "kubectl-etcd "
                 + Objects.requireNonNullElse(Plugin.class.getPackage().getImplementationVersion(), "(not packaged)");
     }
 
-    void readFlags(CommandLine.ParseResult parsed) {
+    public void readFlags(CommandLine.ParseResult parsed) {
         for (var level = parsed; level != null; level = level.subcommand()) {
             for (String flag : KUBECTL_FLAGS) {
                 for (String value : level.matchedOptionValue(flag, new String[0])) {
@@ -87,7 +87,7 @@ final class Plugin {
         }
     }
 
-    Kubectl kubectl() {
+    public Kubectl kubectl() {
         return new Kubectl(host, flags, namespace);
     }
 }

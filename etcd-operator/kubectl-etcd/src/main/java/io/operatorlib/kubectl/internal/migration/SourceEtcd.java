@@ -1,5 +1,6 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.migration;
 
+import io.operatorlib.kubectl.internal.base.Wait;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;

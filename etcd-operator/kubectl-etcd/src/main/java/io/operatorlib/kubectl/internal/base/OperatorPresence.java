@@ -1,4 +1,4 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  *
  * @param namespace where the operator runs, or is expected
  */
-record OperatorPresence(State state, String namespace, String message) {
-    enum State {
+public record OperatorPresence(State state, String namespace, String message) {
+    public enum State {
         Observing,
         Unknown,
         Absent
@@ -24,12 +24,12 @@ record OperatorPresence(State state, String namespace, String message) {
     /** The name of the Lease; those of shards begin with it. */
     private static final String LEASE = "etcd-operator";
 
-    static final String PODS = "--selector=app=etcd-operator";
+    public static final String PODS = "--selector=app=etcd-operator";
 
     /** The leader renews its Lease twice in this time. */
     private static final Duration RENEWALS = Duration.ofSeconds(5);
 
-    static OperatorPresence find(Kubectl kubectl, String expected) {
+    public static OperatorPresence find(Kubectl kubectl, String expected) {
         try {
             return listLeases(kubectl, expected).stream()
                     .filter(lease -> lease.name().startsWith(LEASE))
@@ -108,7 +108,7 @@ record OperatorPresence(State state, String namespace, String message) {
         }
     }
 
-    String suggestCheck(Kubectl kubectl) {
+    public String suggestCheck(Kubectl kubectl) {
         return kubectl.in(namespace).suggest("get", "deployments,pods", "-o", "wide");
     }
 }

@@ -1,9 +1,10 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.migration;
 
-import static io.operatorlib.kubectl.internal.commands.FakeSource.CLUSTER;
-import static io.operatorlib.kubectl.internal.commands.FakeSource.MIGRATE;
+import static io.operatorlib.kubectl.internal.migration.FakeSource.CLUSTER;
+import static io.operatorlib.kubectl.internal.migration.FakeSource.MIGRATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.kubectl.internal.commands.FakeHost;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.migration;
 
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;

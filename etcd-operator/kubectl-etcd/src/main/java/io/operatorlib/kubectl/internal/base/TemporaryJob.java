@@ -1,4 +1,4 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /** A pod that lives as long as one command. It belongs to a Job, so that Kubernetes removes it even if the plugin is killed. */
-final class TemporaryJob implements AutoCloseable {
+public final class TemporaryJob implements AutoCloseable {
     /** Time to read the result of a pod that has ended. */
     private static final int KEPT_SECONDS = 300;
 
@@ -26,7 +26,7 @@ final class TemporaryJob implements AutoCloseable {
     private final String name;
     private boolean mayExist;
 
-    TemporaryJob(Kubectl kubectl, Doc cluster, String purpose) {
+    public TemporaryJob(Kubectl kubectl, Doc cluster, String purpose) {
         this.kubectl = kubectl;
         this.name = cluster.name()
                         .substring(0, Math.min(LONGEST_PREFIX, cluster.name().length())) + "-" + purpose + "-"
@@ -38,7 +38,7 @@ final class TemporaryJob implements AutoCloseable {
      *
      * @param template of a pod of the operator; the copy loses what would make the operator or a Service take it for that
      */
-    Doc run(Doc template, String container, String state, Duration lifetime) {
+    public Doc run(Doc template, String container, String state, Duration lifetime) {
         Predicate<String> foreign =
                 key -> !key.startsWith(Resources.GROUP) && !key.matches("etcd_.*|(.*/)?(controller-uid|job-name)");
         // network policies let the pods with these labels reach etcd and the store

@@ -1,7 +1,8 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.kubectl.internal.commands.FakeHost;
 import org.junit.jupiter.api.Test;
 
 /** The progress that a command prints while it waits. */

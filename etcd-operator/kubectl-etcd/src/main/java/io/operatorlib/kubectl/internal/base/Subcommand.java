@@ -1,4 +1,4 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
@@ -12,22 +12,22 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.ExitCode;
 
 /** A command of the plugin. After an error or Ctrl-C, it tells what goes on without the plugin. */
-abstract class Subcommand implements Callable<Integer> {
-    final Plugin plugin;
-    final Host host;
-    final Terminal terminal;
+public abstract class Subcommand implements Callable<Integer> {
+    protected final Plugin plugin;
+    protected final Host host;
+    protected final Terminal terminal;
 
     /** What the user must know if the command ends now. It is set before a write, whose answer may get lost. */
-    String aftermath = "";
+    protected String aftermath = "";
 
-    Subcommand(Plugin plugin) {
+    protected Subcommand(Plugin plugin) {
         this.plugin = plugin;
         this.host = plugin.host;
         this.terminal = new Terminal(host);
     }
 
     /** Returns the exit code. */
-    abstract int execute();
+    protected abstract int execute();
 
     @Override
     public final Integer call() {
@@ -43,27 +43,27 @@ abstract class Subcommand implements Callable<Integer> {
         }
     }
 
-    final boolean printsJson() {
+    protected final boolean printsJson() {
         return plugin.format == Plugin.Format.json;
     }
 
-    final OperatorPresence findOperator(Kubectl kubectl) {
+    protected final OperatorPresence findOperator(Kubectl kubectl) {
         return OperatorPresence.find(kubectl, plugin.operatorNamespace);
     }
 
-    final void requireOperator(Kubectl kubectl) {
+    protected final void requireOperator(Kubectl kubectl) {
         var operator = findOperator(kubectl);
         if (operator.state() == OperatorPresence.State.Absent) {
             throw new Failure(describeAbsence(kubectl, operator) + "\nNothing was changed.");
         }
     }
 
-    static String describeAbsence(Kubectl kubectl, OperatorPresence operator) {
+    protected static String describeAbsence(Kubectl kubectl, OperatorPresence operator) {
         return "no operator is observing: " + operator.message() + ". Check it with: " + operator.suggestCheck(kubectl);
     }
 
     /** Prints the result in the chosen format. */
-    final void print(Object json, List<String> text) {
+    protected final void print(Object json, List<String> text) {
         if (printsJson()) {
             terminal.printJson(json);
         } else {
@@ -71,7 +71,7 @@ abstract class Subcommand implements Callable<Integer> {
         }
     }
 
-    final int printManifest(Doc manifest) {
+    protected final int printManifest(Doc manifest) {
         print(manifest, manifest.toYaml().lines().toList());
         return 0;
     }

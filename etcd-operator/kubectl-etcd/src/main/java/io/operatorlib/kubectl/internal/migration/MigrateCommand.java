@@ -1,6 +1,12 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.migration;
 
 import com.google.gson.GsonBuilder;
+import io.operatorlib.kubectl.internal.base.Backups;
+import io.operatorlib.kubectl.internal.base.Plugin;
+import io.operatorlib.kubectl.internal.base.Resources;
+import io.operatorlib.kubectl.internal.base.Subcommand;
+import io.operatorlib.kubectl.internal.base.TemporaryJob;
+import io.operatorlib.kubectl.internal.base.Wait;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
@@ -31,7 +37,7 @@ import picocli.CommandLine.TypeConversionException;
  * <p><b>Limits.</b> A write to the old cluster is noticed, but not prevented.
  */
 @Command(name = "migrate", description = "Copy the etcd of a StatefulSet, such as Bitnami's, into a new EtcdCluster.")
-final class MigrateCommand extends Subcommand {
+public final class MigrateCommand extends Subcommand {
     /** Stands for the snapshot's name until there is a snapshot. */
     private static final String NO_SNAPSHOT = "00000000T000000.000Z-00000000.db";
 
@@ -79,7 +85,7 @@ final class MigrateCommand extends Subcommand {
             description = "How long to wait. Default: 1h.")
     Duration timeout = Duration.ofHours(1);
 
-    MigrateCommand(Plugin plugin) {
+    public MigrateCommand(Plugin plugin) {
         super(plugin);
     }
 
@@ -111,7 +117,7 @@ final class MigrateCommand extends Subcommand {
     }
 
     @Override
-    int execute() {
+    protected int execute() {
         if (check && (dryRun || rehearse)) {
             terminal.tell("error: --check cannot be combined with --dry-run or --rehearse");
             return ExitCode.USAGE;
@@ -225,7 +231,7 @@ final class MigrateCommand extends Subcommand {
                         wait,
                         Resources.BACKUPS,
                         objects.temporaryName(),
-                        backup -> BackupCommand.hasFailed(backup, wait),
+                        backup -> Backups.hasFailed(backup, wait),
                         backup -> backup.has("status.snapshot"))
                 .at("status.snapshot");
         if (!snapshot.is("verified", "true")) {

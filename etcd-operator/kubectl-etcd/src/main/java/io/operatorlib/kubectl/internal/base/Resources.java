@@ -1,4 +1,4 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
@@ -15,11 +15,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
 /** The names by which the operator's resources are found. They are stored in users' clusters, so they never change. */
-final class Resources {
-    static final String GROUP = "etcd.database.coreos.com";
-    static final String CLUSTERS = "etcdclusters.v1." + GROUP;
-    static final String BACKUPS = "etcdbackups.v1." + GROUP;
-    static final String RESTORES = "etcdrestores.v1." + GROUP;
+public final class Resources {
+    public static final String GROUP = "etcd.database.coreos.com";
+    public static final String CLUSTERS = "etcdclusters.v1." + GROUP;
+    public static final String BACKUPS = "etcdbackups.v1." + GROUP;
+    public static final String RESTORES = "etcdrestores.v1." + GROUP;
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?");
     private static final DateTimeFormatter STAMP =
@@ -28,7 +28,7 @@ final class Resources {
     private Resources() {}
 
     /** Refuses an argument that cannot be the name of an object. */
-    static final class Name implements CommandLine.ITypeConverter<String> {
+    public static final class Name implements CommandLine.ITypeConverter<String> {
         @Override
         public String convert(String text) {
             if (!isName(text)) {
@@ -38,15 +38,15 @@ final class Resources {
         }
     }
 
-    static boolean isName(String text) {
+    public static boolean isName(String text) {
         return NAME.matcher(text).matches();
     }
 
-    static String newName(Doc cluster, String purpose, Instant now) {
+    public static String newName(Doc cluster, String purpose, Instant now) {
         return cluster.name() + "-" + purpose + "-" + STAMP.format(now);
     }
 
-    static Doc manifest(String kind, Doc cluster, String name, Doc spec) {
+    public static Doc manifest(String kind, Doc cluster, String name, Doc spec) {
         return Doc.NONE
                 .with("apiVersion", GROUP + "/v1")
                 .with("kind", kind)
@@ -56,22 +56,22 @@ final class Resources {
     }
 
     /** The EtcdBackups or EtcdRestores of a cluster, the oldest first. */
-    static List<Doc> listFor(Kubectl kubectl, String resource, Doc cluster) {
+    public static List<Doc> listFor(Kubectl kubectl, String resource, Doc cluster) {
         return kubectl.list(resource).stream()
                 .filter(any -> any.is("spec.cluster", cluster.name()))
                 .toList();
     }
 
-    static List<Doc> memberPods(Kubectl kubectl, Doc cluster) {
+    public static List<Doc> memberPods(Kubectl kubectl, Doc cluster) {
         return kubectl.list("pods", "--selector=app=etcd,etcd_cluster=" + cluster.name());
     }
 
-    static boolean isReady(Doc pod) {
+    public static boolean isReady(Doc pod) {
         return pod.condition("Ready").is("status", "True") && !pod.has("metadata.deletionTimestamp");
     }
 
     /** What Kubernetes tells of a pod that cannot start; empty if nothing. */
-    static String describeObstacle(Doc pod) {
+    public static String describeObstacle(Doc pod) {
         return Stream.concat(
                         Stream.of(pod.condition("PodScheduled")).filter(any -> any.is("status", "False")),
                         pod.list("status.containerStatuses").stream().map(any -> any.at("state.waiting")))
@@ -81,16 +81,16 @@ final class Resources {
                 .orElse("");
     }
 
-    static String describe(Doc condition) {
+    public static String describe(Doc condition) {
         return condition.text("reason") + ": " + condition.text("message");
     }
 
-    static String names(List<Doc> objects) {
+    public static String names(List<Doc> objects) {
         return objects.stream().map(Doc::name).collect(Collectors.joining(", "));
     }
 
     /** Without a quorum, these are the members whose role is unknown. */
-    static List<String> listVoters(Doc cluster) {
+    public static List<String> listVoters(Doc cluster) {
         return cluster.list("status.members").stream()
                 .filter(any -> !any.is("role", "None") && !any.is("role", "Learner"))
                 .map(any -> any.text("name"))
@@ -98,7 +98,7 @@ final class Resources {
     }
 
     /** Refuses a name that is not that of a voting member, as far as the status tells. */
-    static void requireMember(Doc cluster, String member) {
+    public static void requireMember(Doc cluster, String member) {
         var names = listVoters(cluster);
         if (!names.contains(member)) {
             throw new Failure(cluster.name() + " has no voting member " + member + ". It has: "

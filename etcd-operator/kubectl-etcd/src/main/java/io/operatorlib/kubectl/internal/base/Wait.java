@@ -1,4 +1,4 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
 /** Polls until something has ended, and shows how its state changes. */
-final class Wait {
+public final class Wait {
     /** How long a cause that may pass is tolerated: an API server restarts, a replica takes over, or a node is added. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -35,14 +35,14 @@ final class Wait {
     private String shownReason = "";
     private Instant shownAt = Instant.EPOCH;
 
-    Wait(Host host, Duration limit) {
+    public Wait(Host host, Duration limit) {
         this.host = host;
         this.began = host.now();
         this.limit = limit;
     }
 
     /** Reads a time as kubectl does. */
-    static final class Limit implements CommandLine.ITypeConverter<Duration> {
+    public static final class Limit implements CommandLine.ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
             if (!text.matches("(?=.*[1-9])(\\d{1,6}h)?(\\d{1,6}m)?(\\d{1,6}s)?")) {
@@ -53,7 +53,7 @@ final class Wait {
     }
 
     /** @param hasEnded may throw a {@link Failure} */
-    Doc until(Supplier<Doc> read, Predicate<Doc> hasEnded) {
+    public Doc until(Supplier<Doc> read, Predicate<Doc> hasEnded) {
         while (true) {
             var ended = tryRead(read).filter(hasEnded);
             if (ended.isPresent()) {
@@ -68,7 +68,7 @@ final class Wait {
     }
 
     /** Empty after a failure that may pass. */
-    Optional<Doc> tryRead(Supplier<Doc> read) {
+    public Optional<Doc> tryRead(Supplier<Doc> read) {
         try {
             var found = read.get();
             troubles.remove("read");
@@ -83,7 +83,7 @@ final class Wait {
     }
 
     /** Tells whether a trouble has been present at each poll for {@link #PATIENCE}. */
-    boolean lasts(String trouble, boolean present) {
+    public boolean lasts(String trouble, boolean present) {
         if (!present) {
             troubles.remove(trouble);
             return false;
@@ -93,12 +93,12 @@ final class Wait {
                 .isBefore(host.now());
     }
 
-    void show(String state) {
+    public void show(String state) {
         show(state, state);
     }
 
     /** Shows a new reason at once, and another text for the same reason only after a while. */
-    void show(String reason, String state) {
+    public void show(String reason, String state) {
         seen = state;
         if (!state.equals(shown) && (!reason.equals(shownReason) || !host.now().isBefore(shownAt.plus(QUIET)))) {
             shown = state;

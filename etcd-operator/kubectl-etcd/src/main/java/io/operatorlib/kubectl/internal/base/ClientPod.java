@@ -1,11 +1,11 @@
-package io.operatorlib.kubectl.internal.commands;
+package io.operatorlib.kubectl.internal.base;
 
 import io.operatorlib.kubectl.internal.io.Doc;
 import java.util.List;
 import java.util.Map;
 
 /** A pod that idles, so that etcdctl can be run in it. */
-final class ClientPod {
+public final class ClientPod {
     /** The image has no sleep. This waits for connections that never come. */
     private static final List<String> IDLE =
             List.of("etcd", "gateway", "start", "--listen-addr=127.0.0.1:0", "--endpoints=127.0.0.1:2379");
@@ -17,7 +17,7 @@ final class ClientPod {
      *
      * @param etcd the member's container, with the variables and mounts that etcdctl needs
      */
-    static Doc buildSpec(Doc member, Doc etcd, List<Doc> volumes) {
+    public static Doc buildSpec(Doc member, Doc etcd, List<Doc> volumes) {
         // a quota may require requests and limits, and the nodes may have no room for those of another member
         var resources = Doc.NONE
                 .with("requests", Map.of("cpu", "100m", "memory", "128Mi"))

@@ -58,7 +58,7 @@ run_build() { mvn -B -ntp -Dfast -DskipTests package; }
 
 run_comparison() {
   local options=("${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison -Dtest.run=comparison -DexcludedGroups=slow)
-  ! $quick || options+=(-Dcompatibility.programs.every=11) # a prime, so that no join or circumstance is always skipped
+  ! $quick || options+=(-Dcompatibility.programs.every=29) # a prime, so that no join or circumstance is always skipped
   # --recompile judges classes as the build did, and so finds them all up to date
   nice tools/test --recompile "$COMPARISON" "${options[@]}"
 }

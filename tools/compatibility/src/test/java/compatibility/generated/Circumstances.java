@@ -1,5 +1,7 @@
 package compatibility.generated;
 
+import static compatibility.generated.ProgramRun.CORE;
+
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
@@ -15,7 +17,6 @@ import org.yaml.snakeyaml.Yaml;
 
 /** How an operator is installed, and what people do to its objects. */
 final class Circumstances {
-    private static final String CORE = "/api/v1/namespaces/default/";
     private static final String SECRET = CORE + "secrets/a-secret";
 
     record FormerStatus() {}

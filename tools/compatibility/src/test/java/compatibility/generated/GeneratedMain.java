@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs the programs, and writes a line for each: its name, a tab, and the JSON of what it left behind. The arguments are the output
@@ -40,7 +41,13 @@ public final class GeneratedMain {
         var words = new Vocabulary();
         Parts.addTo(words);
         Circumstances.addTo(words);
-        for (String name : List.of(arguments).subList(1, arguments.length)) {
+        Declarations.addTo(words);
+        // a class with a suffix, such as _Versions, uses the words of all releases
+        var names = Stream.of(arguments)
+                .skip(1)
+                .sorted(Comparator.comparing((String name) -> name.matches(".*\\p{Alpha}"))
+                        .thenComparing(name -> name));
+        for (String name : names.toList()) {
             @SuppressWarnings("unchecked")
             var newer = (Consumer<Vocabulary>) Class.forName(GeneratedMain.class.getPackageName() + "." + name)
                     .asSubclass(Consumer.class)
@@ -71,7 +78,7 @@ public final class GeneratedMain {
                 words.histories.keySet().forEach(history -> histories.add(history + seed));
             }
         }
-        histories.sort(Comparator.naturalOrder()); // otherwise every second one would have the same rules
+        histories.sort(Comparator.naturalOrder()); // otherwise a regular sample could have only one set of rules
         List<String> all = new ArrayList<>();
         programs.forEach(program -> all.addAll(words.listVariants(program)));
         all.addAll(histories);
@@ -79,6 +86,7 @@ public final class GeneratedMain {
         List<String> selected = new ArrayList<>(Installations.NAMES);
         selected.addAll(words.sequences.keySet());
         selected.addAll(words.listVariants(ROTATION));
+        words.listDeclarations().forEach(program -> selected.addAll(words.listVariants(program)));
         for (int i = 0; i < all.size(); i += every) {
             selected.add(all.get(i));
         }

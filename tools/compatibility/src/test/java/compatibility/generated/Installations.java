@@ -29,6 +29,14 @@ final class Installations {
     static JsonObject describe(String name) throws IOException {
         boolean shipped = name.endsWith(".yaml");
         String yaml = shipped ? readWithoutVersion(Path.of(name)) : generate(name.substring(name.indexOf(' ') + 1));
+        return describeObjects(yaml, shipped);
+    }
+
+    static JsonObject describe(Operator operator) {
+        return describeObjects(operator.installManifest("--image=apps:1"), /* shipped= */ false);
+    }
+
+    private static JsonObject describeObjects(String yaml, boolean shipped) {
         var objects = new JsonObject();
         for (Object document : new Yaml().loadAll(yaml)) {
             if (new Gson().toJsonTree(document) instanceof JsonObject object) {

@@ -13,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.Sim;
@@ -22,9 +23,15 @@ import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * One run of a program, in a simulation of its own. Circumstances change the fields before the operator starts.
@@ -32,6 +39,7 @@ import java.util.function.BiFunction;
  * <p><b>Flow.</b> Create a resource → the incidents, if any → edit the resource → delete it. The state is recorded after each.
  */
 final class ProgramRun {
+    static final String CORE = "/api/v1/namespaces/default/";
     static final String RESOURCE = App.collection("default") + "/a";
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(20);
@@ -44,6 +52,7 @@ final class ProgramRun {
 
     final Sim sim;
     final SimCluster cluster;
+    final ClusterState state;
     final List<Runnable> incidents = new ArrayList<>();
     Operator operator = Operator.named("apps").crd(Crd.hub(App.KIND));
     ControllerOptions options = ControllerOptions.of(App.KIND).retryDelays(RETRY_DELAY, RETRY_DELAY);
@@ -59,14 +68,17 @@ final class ProgramRun {
                     .reconcile(seen ->
                             seen.deleting() ? plan.plan(seen) : plan.plan(seen).finalizer(App.FINALIZER));
 
+    /** Gets the complete controller. */
+    UnaryOperator<Controller<Spec, Status>> lastCall = complete -> complete;
+
     /** The resources that the operator may use. */
     String granted = "'*'";
 
     /** The namespaces in which the operator may use them; an empty name stands for all. */
     List<String> grantedIn = List.of("");
 
-    private final ClusterState state;
     private final JsonObject phases = new JsonObject();
+    private Part plan = Parts::begin;
     private int reconciles;
 
     private ProgramRun(Sim sim) {
@@ -100,21 +112,42 @@ final class ProgramRun {
         cluster.create(collection, json.replace('\'', '"'));
     }
 
+    void append(Part part) {
+        Part before = plan;
+        plan = seen -> before.plan(seen).and(part.plan(seen));
+    }
+
+    /** Writes an input of the reconciler into a ConfigMap, so that it is compared. */
+    void show(String name, Function<Observed<Spec, Status>, Object> input) {
+        append(seen -> App.EMPTY.apply(new V1ConfigMap()
+                .metadata(seen.childMeta(name))
+                .putDataItem("seen", input.apply(seen).toString())));
+    }
+
+    void showState(String name, Class<?> type) {
+        show(name, seen -> seen.externalState(type).known());
+    }
+
     private void start(Vocabulary words, String program) {
         create("/api/v1/namespaces", "{'metadata':{'name':'other'}}");
-        Part plan = Parts::begin;
+        Set<Consumer<ProgramRun>> prerequisites = new LinkedHashSet<>();
         for (String word : program.split(" +")) {
             if (words.defaults.containsKey(word)) {
                 Vocabulary.lookUp(words.defaults, word).accept(this);
             } else if (word.startsWith("@")) {
                 Vocabulary.lookUp(words.circumstances, word).accept(this);
+            } else if (word.startsWith("+")) {
+                Vocabulary.lookUp(words.declarations, word).accept(this);
             } else {
                 Part before = plan;
                 Join join = Vocabulary.lookUp(words.joins, word.substring(0, word.indexOf(':') + 1));
-                Part part = Vocabulary.lookUp(words.parts, word.substring(word.indexOf(':') + 1));
+                String name = word.substring(word.indexOf(':') + 1);
+                Part part = Vocabulary.lookUp(words.parts, name);
+                Optional.ofNullable(words.prerequisites.get(name)).ifPresent(prerequisites::add);
                 plan = seen -> join.add(before.plan(seen), part.plan(seen), seen);
             }
         }
+        prerequisites.forEach(prerequisite -> prerequisite.accept(this));
         // the other programs run much faster without the controllers of workloads
         if (program.contains("rollout") || program.contains("job")) {
             controller = controller.owns(V1StatefulSet.class).owns(V1Job.class);
@@ -122,12 +155,16 @@ final class ProgramRun {
         }
         grant("", "crds", "'customresourcedefinitions'");
         grantedIn.forEach(namespace -> grant(namespace, "apps", granted));
-        Operator complete = operator.controller(completeController(plan)).options(options);
+        Operator complete =
+                operator.controller(lastCall.apply(completeController())).options(options);
+        if (program.contains("+")) {
+            phases.add("installed", Installations.describe(complete));
+        }
         cluster.operator(ports -> complete.start(ports.environment()));
         sim.pass(Duration.ofSeconds(10));
     }
 
-    private Controller<Spec, Status> completeController(Part plan) {
+    private Controller<Spec, Status> completeController() {
         var handling = controller.handles(Call.class, (call, seen, context) -> {
             state.recordCall(call.name() + " for " + seen.meta().namespace() + "/"
                     + seen.meta().name());

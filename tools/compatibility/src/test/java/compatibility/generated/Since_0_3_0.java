@@ -21,6 +21,13 @@ final class Since_0_3_0 implements Consumer<Vocabulary> {
                 seen -> EMPTY.generate(
                         Parts.password(seen).rotatedPer("" + seen.spec().version())));
         words.circumstances.put("@declared-cleanup", Since_0_3_0::declareCleanup);
+        words.declarations.put("+optional-cleanup", run -> {
+            declareCleanup(run);
+            run.controller = run.controller.cleanup(
+                    "example.com/optional",
+                    app -> app.spec().version() > 1,
+                    seen -> EMPTY.run(new Call("archive", true)));
+        });
         words.defaults.put("@V0_3", run -> {
             run.operator = run.operator.defaults(Defaults.V0_3);
             declareCleanup(run);
@@ -28,7 +35,7 @@ final class Since_0_3_0 implements Consumer<Vocabulary> {
         words.histories.put("history @V0_3 ", "seededWithDefaults");
     }
 
-    private static void declareCleanup(ProgramRun run) {
+    static void declareCleanup(ProgramRun run) {
         run.lifecycle = (controller, plan) ->
                 controller.cleanup(App.FINALIZER, plan::plan).reconcile(plan::plan);
     }

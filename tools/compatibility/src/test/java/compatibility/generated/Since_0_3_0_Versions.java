@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +98,6 @@ final class Since_0_3_0_Versions implements Consumer<Vocabulary> {
         var retired = new Release("retired", Crd.hub(V2).spoke(old.unserved()).revision(4)).converting(toV2);
         var same =
                 new Release("added", Crd.hub(V1).spoke(CrdVersion.of(SAME_V2)).revision(2));
-        Crd narrower = same.crd().rule("self.spec.version < 9", "too high").revision(3);
         Crd withoutPhase = Crd.hub(SAME_V2).spoke(CrdVersion.of(WIDE_V1)).revision(2);
 
         add(words, "promotion", first, unserved, promoted, unserved.rollBack());
@@ -116,7 +116,7 @@ final class Since_0_3_0_Versions implements Consumer<Vocabulary> {
                 promoted,
                 retired,
                 new Release("removed", Crd.hub(V2).revision(5)));
-        add(words, "narrower-rule", same, new Release("narrowed", narrower));
+        addNarrowing(words, "narrower-rule", crd -> crd);
         add(
                 words,
                 "dropped-status-field",
@@ -124,12 +124,23 @@ final class Since_0_3_0_Versions implements Consumer<Vocabulary> {
                 new Release("promoted", withoutPhase));
     }
 
+    /** @param settings of the revision 3, which adds a rule */
+    static void addNarrowing(Vocabulary words, String name, UnaryOperator<Crd> settings) {
+        Crd wider = Crd.hub(V1).spoke(CrdVersion.of(SAME_V2)).revision(2);
+        Crd narrower = wider.rule("self.spec.version < 9", "too high").revision(3);
+        add(words, name, new Release("added", wider), new Release("narrowed", settings.apply(narrower)));
+    }
+
     private static void add(Vocabulary words, String name, Release... releases) {
         Operator base = Operator.named("apps");
         words.sequences.put("versions " + name, () -> play(base, CrdPolicy.APPLY, releases));
         words.sequences.put("versions " + name + " @CHECK", () -> play(base, CrdPolicy.CHECK, releases));
-        words.sequences.put(
-                "versions " + name + " @V0_3", () -> play(base.defaults(Defaults.V0_3), CrdPolicy.APPLY, releases));
+        for (Defaults rules : Defaults.values()) {
+            if (words.defaults.containsKey("@" + rules)) {
+                words.sequences.put(
+                        "versions " + name + " @" + rules, () -> play(base.defaults(rules), CrdPolicy.APPLY, releases));
+            }
+        }
     }
 
     private static JsonObject play(Operator base, CrdPolicy policy, Release... releases) {

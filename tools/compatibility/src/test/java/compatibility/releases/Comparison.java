@@ -33,8 +33,8 @@ import testsupport.Releases.Release;
 record Comparison(Release release, Map<String, String> options, String compatibility, Path classes, Path reports) {
     static final String OPTIONS = "compatibility.programs.";
 
-    /** About ten times what all programs take on two idle cores. */
-    static final int DEADLINE_MINUTES = 25;
+    /** More than twice the CPU time that all programs take on one side. */
+    static final int DEADLINE_MINUTES = 40;
 
     private static final String SINCE = "Since_";
 

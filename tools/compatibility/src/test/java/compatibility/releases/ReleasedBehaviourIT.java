@@ -44,7 +44,7 @@ class ReleasedBehaviourIT {
     @Test
     @Timeout(value = Comparison.DEADLINE_MINUTES, unit = TimeUnit.MINUTES)
     void programsLeaveWhatTheyLeftWithTheRelease() throws IOException {
-        compare(options.isEmpty() ? Map.of(OPTIONS + "every", "5") : options);
+        compare(options.isEmpty() ? Map.of(OPTIONS + "every", "11") : options);
     }
 
     @Test

@@ -91,7 +91,7 @@ class ExamplesUpgradeIT {
 
     /** The releases with both examples whose stored values are migrated. */
     static List<Releases.Release> releases() {
-        return List.of(Releases.named("f42bc985"), Releases.named("0.2.0"));
+        return List.of(Releases.named("f42bc985"), Releases.named("0.2.0"), Releases.named("0.3.0"));
     }
 
     @ParameterizedTest

@@ -49,6 +49,9 @@ final class StoredObjects {
     static final Path FOLDER = Checkout.file("etcd-operator/src/test/resources/stored");
     private static final Duration YEAR = Duration.ofDays(365);
 
+    /** The hash of the key "root", by the formula of the release 0.4.0. */
+    private static final String TOKEN_KEY_HASH = "88fcdea4711d3a50e9bb8a9ef0b9689dbad1cf984e23ec76b5d2eae3";
+
     final List<JsonObject> all;
 
     /** When the last object was created. */
@@ -64,7 +67,14 @@ final class StoredObjects {
                 .orElseThrow();
     }
 
-    /** Replaces the placeholders by certificates of a new CA, and the recorded hash of the former CA by that of the new one. */
+    /** Adds the objects of these kinds from another file of the same cluster. */
+    StoredObjects with(String file, String... kinds) throws IOException {
+        var other = new StoredObjects(file);
+        Stream.of(kinds).map(other::ofKind).forEach(all::addAll);
+        return this;
+    }
+
+    /** Replaces the placeholders by passwords and by certificates of a new CA, and the recorded hashes by those of the new values. */
     StoredObjects withCertificates() {
         var authority = Certificate.authority("db", now, YEAR.multipliedBy(10));
         for (JsonObject secret : ofKind("Secret")) {
@@ -90,6 +100,10 @@ final class StoredObjects {
                 .orElseThrow();
         all.replaceAll(object ->
                 Json.parse(object.toString().replaceAll("(?<key>trust[\\\\\":]+)[0-9a-f]{16}", "${key}" + trust)));
+        ofKind("Pod")
+                .forEach(pod -> Json.object(pod, "metadata", "annotations")
+                        .asMap()
+                        .replace("etcd.database.coreos.com/token-key", new JsonPrimitive(TOKEN_KEY_HASH)));
         return this;
     }
 

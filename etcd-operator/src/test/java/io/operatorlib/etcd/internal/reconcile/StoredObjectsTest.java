@@ -58,6 +58,10 @@ final class StoredObjectsTest {
     /** It lacks the Secrets, without which no member can be compared with its template. */
     private static final String WITHOUT_SECRETS = "0.3.0/restored.yaml.gz";
 
+    private static final String WITHOUT_PODS = "0.4.0/restored.yaml.gz";
+    private static final String WITHOUT_CLAIMS = "0.4.0/signed-tokens.yaml.gz";
+    private static final String WITHOUT_CHILDREN = "0.4.0/clone.yaml.gz";
+
     private final JetcdEtcd unusedEtcd = new JetcdEtcd();
     private final Controller<ClusterSpec, ClusterStatus> clusters = Controllers.clusters(unusedEtcd, IMAGE);
 
@@ -106,8 +110,16 @@ final class StoredObjectsTest {
         }
     }
 
+    private static Stream<String> listFilesExcept(String... others) throws IOException {
+        return files().stream().filter(file -> Stream.of(others).map(Path::of).noneMatch(Path.of(file)::equals));
+    }
+
+    static Stream<String> filesWithChildren() throws IOException {
+        return listFilesExcept(WITHOUT_CHILDREN);
+    }
+
     @ParameterizedTest
-    @MethodSource("files")
+    @MethodSource("filesWithChildren")
     void everyRecordedTemplateIsReadWhole(String file) throws IOException {
         List<String> templates = new StoredObjects(file)
                 .all.stream()
@@ -151,15 +163,27 @@ final class StoredObjectsTest {
     }
 
     static Stream<String> filesAtRest() throws IOException {
-        return files().stream()
-                .filter(file ->
-                        !List.of(Path.of(DURING_UNDO), Path.of(WITHOUT_SECRETS)).contains(Path.of(file)));
+        return listFilesExcept(DURING_UNDO, WITHOUT_SECRETS, WITHOUT_PODS, WITHOUT_CLAIMS, WITHOUT_CHILDREN);
     }
 
     @ParameterizedTest
     @MethodSource("filesAtRest")
     void everyClusterIsTakenOverWithoutARestart(String file) throws IOException {
-        var stored = new StoredObjects(file).withCertificates();
+        assertTakenOverWithoutARestart(new StoredObjects(file).withCertificates());
+    }
+
+    @Test
+    void aRestoredClusterWithSignedTokensIsTakenOverWithoutARestartOrAnotherRestore() throws IOException {
+        var stored = new StoredObjects(WITHOUT_CLAIMS)
+                .with(WITHOUT_PODS, "PersistentVolumeClaim", "EtcdBackup", "EtcdRestore")
+                .with("0.4.0/upgraded.yaml.gz", "Service", "PodDisruptionBudget")
+                .withCertificates();
+
+        assertRestoresAreFinished(stored);
+        assertTakenOverWithoutARestart(stored);
+    }
+
+    private void assertTakenOverWithoutARestart(StoredObjects stored) {
         List<JsonObject> running = stored.ofKind("EtcdCluster").stream()
                 .filter(cluster -> !Json.objects(cluster, "status", "members").isEmpty())
                 .toList();
@@ -212,7 +236,10 @@ final class StoredObjectsTest {
             strings = {"765abb2c/upgraded-and-restored.yaml.gz", "f42bc985/restored-and-undone.yaml.gz", WITHOUT_SECRETS
             })
     void finishedRestoresKeepTheirResultsAndAreNotRepeated(String file) throws IOException {
-        var stored = new StoredObjects(file).withCertificates();
+        assertRestoresAreFinished(new StoredObjects(file).withCertificates());
+    }
+
+    private void assertRestoresAreFinished(StoredObjects stored) {
         var cluster =
                 stored.observeServing(clusters, stored.ofKind("EtcdCluster").get(0));
         assertThat(cluster.watched(RestoreRequest.class))

@@ -221,7 +221,11 @@ final class RestoredSnapshotIT {
         "0.3.0, fmt5/db, 2027-01-01T06:29:46Z, 1474, 1700, 100, b3f3e0a45a035dad",
         "0.3.0, fmt5/db, 2027-01-01T06:30:14Z, 1475, 1600, 0, 8fb44f4f3b663cf8",
         "0.3.0, fmt5/db, 1476, 1476, 1620, 0, 5afb8ab8cc2a7667",
-        "0.3.0, fmt5/db, latest, 1577989057600, 1700, 100, b3f3e0a45a035dad"
+        "0.3.0, fmt5/db, latest, 1577989057600, 1700, 100, b3f3e0a45a035dad",
+        "0.4.0, fmt6/db, 2027-01-03T01:31:57Z, 676, 902, 100, 4a4b812b8c6b2a93",
+        "0.4.0, fmt6/db, 2027-01-03T01:32:08Z, 677, 802, 0, c7ef753053efd3bb",
+        "0.4.0, fmt6/db, 678, 678, 822, 0, 5b6b6c67420bfff6",
+        "0.4.0, fmt6/db, latest, 1585752316150, 902, 100, 4a4b812b8c6b2a93"
     })
     void aContinuousBackupOfAnEarlierReleaseIsReplayedWithItsKeysAndUsers(
             String release,

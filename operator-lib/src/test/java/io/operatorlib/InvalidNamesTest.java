@@ -33,7 +33,10 @@ class InvalidNamesTest {
 
         assertRefused("Lease", name, () -> LeaderElection.lease(name));
         assertRefused("namespace", name, () -> LEASE.namespace(name));
-        assertRefused("namespace", name, () -> Operator.named("pages").namespaces(List.of("a", name)));
+        assertRefused(
+                "namespace",
+                name,
+                () -> Operator.named("pages").defaults(Defaults.V0_4).namespaces(List.of("a", name)));
         assertRefused("namespace", name, () -> SERVER.namespace(name));
         assertRefused("Service", name, () -> ConversionServer.behindService(name));
         assertRefused("Secret", name, () -> SERVER.certificatesFrom(name));
@@ -51,9 +54,10 @@ class InvalidNamesTest {
 
     @Test
     void anOperatorMayHaveAnyNameThatAFieldManagerMayHave() {
-        assertThat(Operator.named("Pages Operator").name()).isEqualTo("Pages Operator");
-        assertRefused("operator", "printable", () -> Operator.named(" "));
-        assertRefused("operator", "printable", () -> Operator.named("pages\n"));
+        assertThat(Operator.named("Pages Operator").defaults(Defaults.V0_4).name())
+                .isEqualTo("Pages Operator");
+        assertRefused("operator", "printable", () -> Operator.named(" ").defaults(Defaults.V0_4));
+        assertRefused("operator", "printable", () -> Operator.named("pages\n").defaults(Defaults.V0_4));
     }
 
     @ParameterizedTest

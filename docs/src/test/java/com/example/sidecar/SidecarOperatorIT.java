@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.example.RealServers;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
+import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
@@ -142,6 +143,7 @@ class SidecarOperatorIT {
         var guarded = new GuardedConfigMaps(user);
         guarded.create();
         RunningOperator running = Operator.named("guard")
+                .defaults(Defaults.V0_4)
                 .withoutHttpServer()
                 .webhookServer(ConversionServer.at(RealServers.findWebhookUrl(), "guard"))
                 .admission(GuardedConfigMaps.WEBHOOK)

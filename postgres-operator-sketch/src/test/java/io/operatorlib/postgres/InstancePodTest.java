@@ -9,6 +9,7 @@ import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -28,6 +29,7 @@ class InstancePodTest {
     private static Observed.Builder<ClusterSpec, PostgresStatus> observation(ClusterSpec spec, V1Pod... pods) {
         var meta = new Meta("default", "db", "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
         return Observed.of(PostgresCluster.WHOLE, new Resource<>(meta, spec, (PostgresStatus) null))
+                .defaults(Defaults.V0_4)
                 .owned(V1Secret.class, List.of())
                 .owned(V1PersistentVolumeClaim.class, List.of())
                 .owned(V1Pod.class, List.of(pods));

@@ -7,6 +7,7 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -33,6 +34,7 @@ class PostgresReconcilerTest {
 
     private static Observed.Builder<ClusterSpec, PostgresStatus> seen(ClusterSpec spec) {
         return Observed.of(PostgresCluster.WHOLE, new Resource<>(META, spec, (PostgresStatus) null))
+                .defaults(Defaults.V0_4)
                 .owned(V1Pod.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
                 .owned(V1Secret.class, List.of())
@@ -147,7 +149,9 @@ class PostgresReconcilerTest {
             var meta = new Meta("default", name, "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
             var resource = new Resource<>(meta, spec(null, null), (PostgresStatus) null);
             var plan = new PostgresReconciler(true)
-                    .reconcile(Observed.of(PostgresCluster.WHOLE, resource).build());
+                    .reconcile(Observed.of(PostgresCluster.WHOLE, resource)
+                            .defaults(Defaults.V0_4)
+                            .build());
             assertThat(plan.steps()).isEmpty();
             assertThat(condition(plan, "SpecAccepted").message()).contains("metadata.name");
         }

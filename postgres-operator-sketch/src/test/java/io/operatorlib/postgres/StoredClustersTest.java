@@ -6,6 +6,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.agent.AgentConfig;
 import io.operatorlib.internal.json.Codec;
@@ -51,6 +52,7 @@ class StoredClustersTest {
         var cluster =
                 Codec.SHARED.resource(PostgresCluster.WHOLE, read("postgres-default-image.yaml", "PostgresCluster"));
         var seen = Observed.of(PostgresCluster.WHOLE, cluster)
+                .defaults(Defaults.V0_4)
                 .owned(V1Pod.class, List.of())
                 .build();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -27,6 +28,7 @@ class MissingInputsTest {
     /** Its poll and its action always throw. */
     private static Operator operator(SimPorts ports) {
         return Operator.named("topics")
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(TOPIC))
                 .controller(Controller.of(TOPIC)
                         .reads(

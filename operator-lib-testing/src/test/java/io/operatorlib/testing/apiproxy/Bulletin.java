@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.KubeApis;
 import io.operatorlib.Observed;
@@ -40,7 +41,6 @@ import java.util.stream.Stream;
  * keeps a ConfigMap for each of its pages. An incarnation of the operator that is killed has a proxy to itself, which
  * closes at that moment, so that nothing it still does is heard of; the next one follows at once.
  */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class Bulletin implements AutoCloseable {
     record Spec(List<String> pages) {}
 
@@ -76,19 +76,15 @@ final class Bulletin implements AutoCloseable {
     }
 
     static Operator operator(String namespace) {
-        return Operator.named("bulletins")
+        return Operator.named("bulletins").defaults(Defaults.V0_4)
                 .namespaces(List.of(namespace))
                 .controller(Controller.of(KIND)
                         .owns(V1ConfigMap.class)
-                        .finalizer(FINALIZER)
-                        .reconcile(Bulletin::reconcile));
+                        .reconcile(seen -> keepOnly(seen.spec().pages(), seen, Plan.of(new Status(seen.spec().pages())))).cleanup(FINALIZER, seen -> keepOnly(List.of(), seen, Plan.withoutStatus())));
     }
 
-    private static Plan<Status> reconcile(Observed<Spec, Status> seen) {
-        var pages = seen.deleting() ? List.<String>of() : seen.spec().pages();
-        Plan<Status> plan = seen.deleting()
-                ? Plan.withoutStatus()
-                : Plan.of(new Status(pages)).finalizer(FINALIZER);
+    private static Plan<Status> keepOnly(List<String> pages, Observed<Spec, Status> seen, Plan<Status> start) {
+Plan<Status> plan = start;
         for (String page : pages) {
             plan = plan.apply(new V1ConfigMap().metadata(seen.childMeta(page)).data(Map.of(PAGE, page)));
         }

@@ -20,6 +20,7 @@ import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -168,6 +169,7 @@ class Fabric8Test {
     @Test
     void aDeploymentBecomesARolloutAndLosesNoField() {
         var seen = Observed.of(CLIENT, "default", "a", new ClientSpec("default", "b"))
+                .defaults(Defaults.V0_4)
                 .build();
         Deployment model = FABRIC8.unmarshal("""
                 {"metadata": {"name": "a"}, "spec": {"strategy": {"rollingUpdate": {"maxSurge": "25%", "maxUnavailable": 1}},
@@ -296,8 +298,10 @@ class Fabric8Test {
         cluster.serve(BROKER);
         cluster.serve(CLIENT);
         cluster.create(CLIENT, "a", new ClientSpec("default", "b"));
-        cluster.operator(
-                ports -> Operator.named("clients").controller(controller).start(ports.environment()));
+        cluster.operator(ports -> Operator.named("clients")
+                .defaults(Defaults.V0_4)
+                .controller(controller)
+                .start(ports.environment()));
         return cluster;
     }
 }

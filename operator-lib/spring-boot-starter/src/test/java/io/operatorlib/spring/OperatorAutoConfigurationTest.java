@@ -33,7 +33,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class OperatorAutoConfigurationTest {
     record PageSpec(String text) {}
 
@@ -78,15 +77,17 @@ class OperatorAutoConfigurationTest {
         }
     }
 
-    private final ApplicationContextRunner runner = new ApplicationContextRunner()
+    private final ApplicationContextRunner withoutDefaults = new ApplicationContextRunner()
             .withConfiguration(
                     AutoConfigurations.of(OperatorAutoConfiguration.class, OperatorHealthAutoConfiguration.class));
+private final ApplicationContextRunner runner = withoutDefaults.withPropertyValues("operatorlib.defaults=V0_4");
 
-    @Test
-    void newerDefaultsApplyOnlyIfThePropertySelectsThem() {
+@Test
+@SuppressWarnings("deprecation") // a finalizer in the form of 0.2
+void newerDefaultsApplyOnlyIfThePropertySelectsThem() {
         var withoutCleanup =
                 Controller.of(PAGE).finalizer("example.com/page").reconcile("second", seen -> Plan.withoutStatus());
-        var application = runner.withUserConfiguration(Application.class)
+        var application = withoutDefaults.withUserConfiguration(Application.class)
                 .withBean("second", Controller.class, () -> withoutCleanup)
                 .withPropertyValues("spring.application.name=pages");
 

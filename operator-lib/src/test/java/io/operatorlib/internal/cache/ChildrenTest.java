@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.internal.json.Codec;
@@ -23,6 +24,7 @@ class ChildrenTest {
                 return Codec.SHARED.decode(V1ConfigMap.class, child.text());
             });
     private final Observed<String, String> seen = Observed.of(APP, "default", "app", "")
+            .defaults(Defaults.V0_4)
             .owned(V1ConfigMap.class, children)
             .build();
 

@@ -9,6 +9,7 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -67,6 +68,7 @@ public final class CrashPointCost {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("shop")
+                        .defaults(Defaults.V0_2) // the published figures are for these rules
                         .crd(Crd.hub(SHOP))
                         .controller(Controller.of(SHOP)
                                 .owns(V1Secret.class)

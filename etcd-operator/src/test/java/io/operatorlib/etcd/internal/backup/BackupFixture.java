@@ -17,6 +17,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Condition;
+import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
@@ -90,6 +91,7 @@ final class BackupFixture {
     Observed<BackupSpec, BackupStatus> seen() {
         var meta = new Meta("ns", "nightly", "uid-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
         return Observed.of(BackupSpec.KIND, new Resource<>(meta, new Gson().fromJson(spec, BackupSpec.class), status))
+                .defaults(Defaults.V0_4)
                 .owned(V1CronJob.class, cronJobs)
                 .owned(V1ServiceAccount.class, List.of())
                 .owned(V1ConfigMap.class, List.of())

@@ -7,6 +7,7 @@ import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
@@ -138,7 +139,8 @@ final class StoredObjects {
     /** What a controller owns and watches for a resource. */
     <S, T> Observed.Builder<S, T> observe(Controller<S, T> controller, JsonObject object) {
         Resource<S, T> resource = Codec.SHARED.resource(controller.kind(), object);
-        var seen = Observed.of(controller.kind(), resource).now(now);
+        var seen =
+                Observed.of(controller.kind(), resource).defaults(Defaults.V0_4).now(now);
         controller.owned().forEach(selection -> addOwned(seen, selection, Json.uid(object)));
         controller.watched().forEach(watched -> addWatched(seen, watched, resource));
         return seen;

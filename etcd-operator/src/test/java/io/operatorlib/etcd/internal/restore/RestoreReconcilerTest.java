@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
@@ -95,6 +96,7 @@ final class RestoreReconcilerTest {
     private Observed<RestoreSpec, RestoreStatus> seen() {
         var meta = new Meta("ns", name, "uid", "1", 1, Map.of(), annotations, List.of(), List.of(), NOW, null);
         return Observed.of(RestoreSpec.KIND, new Resource<RestoreSpec, RestoreStatus>(meta, spec, status))
+                .defaults(Defaults.V0_4)
                 .owned(RestoreRequest.class, requests)
                 .watched(RestoredCluster.class, clusters)
                 .watched(Progress.class, progress)

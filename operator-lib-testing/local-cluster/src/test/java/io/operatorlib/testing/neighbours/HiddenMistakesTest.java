@@ -48,7 +48,6 @@ import testsupport.Slow;
 
 /** Mistakes that leave the expectations true and the compared fields right.  */
 @LargeOnly
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class HiddenMistakesTest {
     private static final String FINALIZER = "zoo.operatorlib.io/account";
     private static final String CORE = "/api/v1/namespaces/default/";
@@ -83,9 +82,8 @@ class HiddenMistakesTest {
 
     private static Broker startBroker(Sim sim, boolean finalizer, boolean viaPorts) {
         var broker = new Broker(SimCluster.in(sim, SimCluster.OPERATOR), new TreeSet<>());
-        broker.cluster.operator(ports -> Apps.operator(Apps.controller()
-                        .finalizer(FINALIZER)
-                        .handles(Account.class, (account, seen, context) -> {
+        var controller = finalizer ? Apps.controller().cleanup(FINALIZER, seen -> Apps.reported(seen).run(new Account(false))) : Apps.controller();
+broker.cluster.operator(ports -> Apps.operator(controller.handles(Account.class, (account, seen, context) -> {
                             if (viaPorts) {
                                 ports.effect(
                                         account.exists ? "broker put web" : "broker delete web",
@@ -95,16 +93,7 @@ class HiddenMistakesTest {
                                 broker.store(account);
                             }
                         })
-                        .reconcile(seen -> {
-                            var plan = Apps.reported(seen);
-                            if (seen.meta().deleting()) {
-                                return plan.run(new Account(false));
-                            }
-                            plan = finalizer ? plan.finalizer(FINALIZER) : plan;
-                            return seen.remembered("account").isPresent()
-                                    ? plan
-                                    : plan.run(new Account(true)).remember("account", "made");
-                        }))
+                        .reconcile(seen -> Apps.reported(seen).runOnce("account", "made", new Account(true))))
                 .start(ports.environment()));
         return broker;
     }

@@ -30,7 +30,6 @@ import testsupport.Samples;
 
 /** Each neighbour finds its example mistake, and lets the repaired twin pass. */
 @Sampled
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class MistakesTest {
     private static final String FINALIZER = "zoo.operatorlib.io/clean-up";
 
@@ -85,8 +84,7 @@ class MistakesTest {
                                 Apps.scenario(
                                         "needs its child to clean up",
                                         ports -> Apps.controller()
-                                                .finalizer(FINALIZER)
-                                                .reconcile(MistakesTest::needsItsChildToCleanUp))),
+                                                .reconcile(Apps::withSettings).cleanup(FINALIZER, MistakesTest::needsItsChildToCleanUp))),
                         Arguments.of(
                                 Neighbour.NEW_UID,
                                 "made secrets a second time, beside the orphans",
@@ -121,16 +119,11 @@ class MistakesTest {
     }
 
     private static Plan<Apps.Status> needsItsChildToCleanUp(Observed<Apps.Spec, Apps.Status> seen) {
-        if (!seen.deleting()) {
-            return Apps.withSettings(seen).finalizer(FINALIZER);
-        }
         boolean done = !seen.owned(V1ConfigMap.class).isEmpty()
                 && seen.now()
                         .isAfter(Objects.requireNonNull(seen.meta().deletionTimestamp())
                                 .plusSeconds(5));
-        return done
-                ? Apps.reported(seen)
-                : Apps.reported(seen).finalizer(FINALIZER).requeueAfter(Duration.ofMinutes(1));
+        return Apps.reported(seen).waitUntil(done, "the settings are saved").requeueAfter(Duration.ofMinutes(1));
     }
 
     /** An apply alone would be refused while the map is another app's. */

@@ -117,7 +117,7 @@ class WorkloadChecksTest {
         var scenario = ChaosScenario.ofOperator(
                         "agent",
                         () -> Operator.named("agents")
-                                .defaults(Defaults.V0_3)
+                                .defaults(Defaults.V0_4)
                                 .crd(Crd.hub(AGENT))
                                 .controller(controller))
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))

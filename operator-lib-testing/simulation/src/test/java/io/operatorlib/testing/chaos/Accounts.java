@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
@@ -68,8 +69,9 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
     }
 
     private Operator operator() {
-        return Operator.named("accounts")
-                .defaults(Defaults.V0_3)
+        var options = ControllerOptions.of(ACCOUNT);
+return Operator.named("accounts")
+                .defaults(Defaults.V0_4)
                 .crd(Crd.hub(ACCOUNT))
                 .controller(Controller.of(ACCOUNT)
                         .owns(V1ConfigMap.class)
@@ -78,7 +80,9 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
                         .cleanup(
                                 "example.com/account",
                                 seen -> Plan.<Status>withoutStatus().run(new Sync(Map.of())))
-                        .reconcile(this::reconcile));
+                        .reconcile(this::reconcile))
+// otherwise the library withdraws Ready after a failed poll
+.options(bug == Bug.READY_WITHOUT_ANSWER ? options.expectsFailedPolls() : options);
     }
 
     private Plan<Status> reconcile(Observed<Spec, Status> seen) {

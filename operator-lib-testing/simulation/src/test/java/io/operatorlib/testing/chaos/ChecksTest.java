@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -188,7 +189,10 @@ class ChecksTest {
                 });
         return ChaosScenario.ofOperator(
                         "copy",
-                        () -> Operator.named("copy").crd(Crd.hub(Topics.TOPIC)).controller(controller))
+                        () -> Operator.named("copy")
+                                .defaults(Defaults.V0_4)
+                                .crd(Crd.hub(Topics.TOPIC))
+                                .controller(controller))
                 .given("""
                         apiVersion: v1
                         kind: ConfigMap

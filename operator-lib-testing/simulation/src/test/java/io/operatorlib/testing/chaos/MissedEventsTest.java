@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -74,6 +75,7 @@ class MissedEventsTest {
             Function<RandomGenerator, Reconciler<RoomSpec, RoomStatus>> reconciler) {
         return ChaosScenario.of(name, ports -> {
                     var unused = Operator.named("zoo")
+                            .defaults(Defaults.V0_4)
                             .crd(Crd.hub(BuggyOperator.ROOM))
                             .controller(Controller.of(BuggyOperator.ROOM)
                                     .owns(V1ConfigMap.class)

@@ -9,6 +9,7 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1JobTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -33,6 +34,7 @@ class CronJobsTest {
                 .concurrencyPolicy(policy)
                 .jobTemplate(new V1JobTemplateSpec().spec(new V1JobSpec()));
         return CronJobs.reconcile(Observed.of(KIND, new Resource<>(meta, spec, null))
+                .defaults(Defaults.V0_2) // as in ClusterControllers
                 .owned(V1Job.class, jobs)
                 .now(now)
                 .build());

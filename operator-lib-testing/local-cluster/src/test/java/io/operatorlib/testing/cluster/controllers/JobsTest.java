@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -35,6 +36,7 @@ class JobsTest {
                 .status(new V1PodStatus().phase("Running"));
         return new Jobs()
                 .reconcile(Observed.of(KIND, new Resource<>(meta, spec, status))
+                        .defaults(Defaults.V0_2) // as in ClusterControllers
                         .owned(V1Pod.class, List.of(pod))
                         .now(NOW)
                         .build());

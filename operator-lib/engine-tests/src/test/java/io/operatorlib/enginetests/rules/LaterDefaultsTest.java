@@ -32,6 +32,7 @@ import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -200,6 +201,22 @@ class LaterDefaultsTest {
         assertThat(apps.reconciled("a")).contains("the test ends");
     }
 
+    @Test
+    void aCleanupRepeatsAnActionOnlyOnceWhileItsNewRecordCannotBeStored() {
+        apps.start(Defaults.V0_4, controller().reconcile(seen -> backUp(seen, "action", "dump")).cleanup(FINALIZER, seen -> backUp(seen, "action", "dump")));
+        apps.declare("a", "");
+        var outage = new ApiFault.Refuse(request -> request.body().contains("child.renewed"), 500, "InternalError", Duration.ZERO);
+
+        apps.sim.begin(outage);
+        apps.delete("a");
+        assertThat(apps.exists("a")).isTrue();
+        apps.sim.end(outage);
+        apps.sim.pass(Duration.ofMinutes(5));
+
+        assertThat(apps.exists("a")).isFalse();
+        assertThat(apps.calls).containsExactly("dump", "dump");
+    }
+
     static Stream<Arguments> drops() {
         return combine("next job", "job", "plain job", "action", "delete");
     }
@@ -256,6 +273,22 @@ class LaterDefaultsTest {
         apps.declare("a", "dump:2");
 
         assertThat(apps.countJobs()).isEqualTo(defaults == Defaults.V0_4 ? 2 : 1);
+    }
+
+    /** A comparison with the stored Job would take this field for a default of the API server. */
+    @Test
+    void aRemovedDeadlineCountsAsACorrection() {
+        apps.start(Defaults.V0_4, controller().reconcile(seen -> {
+            V1Job job = plainJob(seen.childMeta("job"), "broken");
+            if (seen.spec().text().equals("limited")) {
+                job.getSpec().activeDeadlineSeconds(600L);
+            }
+            return plan().apply(Rollout.of(seen, job).oncePer("dump"));
+        }));
+        apps.declare("a", "limited");
+        apps.declare("a", "");
+
+        assertThat(apps.countJobs()).isEqualTo(2);
     }
 
     @Test

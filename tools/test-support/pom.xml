@@ -9,7 +9,7 @@
   </parent>
   <artifactId>test-support</artifactId>
   <name>test-support</name>
-  <description>What this project's own tests share: outside programs, sample sizes, and the cleanup of processes.</description>
+  <description>What this project's own tests share: outside programs, sample sizes, waiting, shrinking, and the cleanup of processes.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -3,7 +3,7 @@ package com.example;
 import io.operatorlib.internal.kube.ApiException;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
+import testsupport.Await;
 import testsupport.FreePorts;
 
 /** What the tests of the examples need around a real kube-apiserver. */
@@ -20,17 +20,6 @@ public final class RealServers {
 
     /** Repeats a check until it passes. The API server refuses requests until it has loaded a new CRD or webhook. */
     public static void await(Runnable check) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                check.run();
-                return;
-            } catch (AssertionError | ApiException e) {
-                if (System.nanoTime() - end > 0) {
-                    throw e;
-                }
-                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
-            }
-        }
+        Await.within(PATIENCE).untilAsserted(ApiException.class, check::run);
     }
 }

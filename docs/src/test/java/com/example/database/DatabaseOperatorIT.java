@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.Command;
 import testsupport.Programs;
 import testsupport.Servers;
@@ -206,15 +207,7 @@ class DatabaseOperatorIT {
                 .isTrue());
     }
 
-    private void await(Runnable assertion) throws InterruptedException {
-        for (long end = scheduler.nanoTime() + PATIENCE.toNanos(); scheduler.nanoTime() - end < 0; ) {
-            try {
-                assertion.run();
-                return;
-            } catch (AssertionError | IllegalStateException notYet) {
-                scheduler.sleep(Duration.ofMillis(200));
-            }
-        }
-        assertion.run();
+    private void await(Runnable assertion) {
+        Await.within(PATIENCE).untilAsserted(IllegalStateException.class, assertion::run);
     }
 }

@@ -26,11 +26,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import testsupport.Await;
 import testsupport.Command;
 import testsupport.Programs;
 
@@ -101,11 +101,7 @@ abstract class RealProgramContract extends SettingContract {
 
     @Override
     void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(end - System.nanoTime()).as(what).isPositive();
-            LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
-        }
+        Await.within(Duration.ofMinutes(2)).every(Duration.ofMillis(300)).until(what, condition);
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Await;
 import testsupport.Command;
 
 /** Runs the operator as a process behind a proxy that injects faults. */
@@ -113,11 +114,7 @@ class GreetingBehindProxyIT {
         }
     }
 
-    private void await(BooleanSupplier condition) throws InterruptedException {
-        long end = scheduler.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(scheduler.nanoTime()).isLessThan(end);
-            scheduler.sleep(Duration.ofMillis(20));
-        }
+    private void await(BooleanSupplier condition) {
+        Await.within(Duration.ofMinutes(1)).every(Duration.ofMillis(20)).until("the operator has acted", condition);
     }
 }

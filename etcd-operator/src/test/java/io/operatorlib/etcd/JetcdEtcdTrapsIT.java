@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Loopback;
 import testsupport.Prerequisites;
@@ -219,20 +220,12 @@ final class JetcdEtcdTrapsIT {
         awaitServing(CLUSTER);
     }
 
-    private void awaitServing(long cluster) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (true) {
-            try {
-                if (etcd.observe(cluster, List.of(LIVE)).voters().stream().allMatch(Membership.Member::started)) {
-                    return;
-                }
-            } catch (EtcdException e) {
-                if (System.nanoTime() > end) {
-                    throw e;
-                }
-            }
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
+    private void awaitServing(long cluster) {
+        Await.within(Duration.ofSeconds(20))
+                .untilAsserted(
+                        EtcdException.class,
+                        () -> assertThat(etcd.observe(cluster, List.of(LIVE)).voters())
+                                .allMatch(Membership.Member::started));
     }
 
     private void start(String... flags) throws IOException {

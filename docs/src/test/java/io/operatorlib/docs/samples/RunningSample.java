@@ -18,9 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Command;
 
@@ -96,19 +99,18 @@ final class RunningSample implements AutoCloseable {
         }
     }
 
-    private MatchResult await(Callable<String> source, String pattern) throws Exception {
-        long deadline = scheduler.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
-            String text = source.call();
-            var matcher = Pattern.compile(pattern).matcher(text);
-            if (matcher.find()) {
-                return matcher;
+    private MatchResult await(Callable<String> source, String pattern) {
+        var text = new AtomicReference<>("");
+        Callable<String> output = () -> text + "\n" + log + ":\n" + Files.readString(log);
+        return Await.within(TIMEOUT).every(POLL).showing(output).untilPresent(pattern, () -> {
+            text.set(source.call());
+            Optional<MatchResult> match =
+                    Pattern.compile(pattern).matcher(text.get()).results().findFirst();
+            if (match.isEmpty() && !child.process().isAlive()) {
+                throw new AssertionError("the sample has ended without " + pattern + " in " + output.call());
             }
-            if (!child.process().isAlive() || scheduler.nanoTime() - deadline > 0) {
-                throw new AssertionError("no " + pattern + " in " + text + "\n" + log + ":\n" + Files.readString(log));
-            }
-            scheduler.sleep(POLL);
-        }
+            return match;
+        });
     }
 
     @Override

@@ -13,7 +13,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import testsupport.Await;
 
 /** A reader who runs the commands of a page, in a new folder and with a new home. */
 final class Reader implements AutoCloseable {
@@ -123,13 +124,12 @@ final class Reader implements AutoCloseable {
         terminals.put(start.terminal(), fresh);
         fresh.type(start.commands());
         var shown = Printed.of(start.output());
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!Printed.of(fresh.printed()).has(shown)) {
-            assertThat(System.nanoTime() - deadline)
-                    .as("%sprinted%n%s", start.commands(), fresh.printed())
-                    .isNegative();
-            TimeUnit.MILLISECONDS.sleep(LOOK.toMillis());
-        }
+        Await.within(PATIENCE)
+                .every(LOOK)
+                .showing(fresh::printed)
+                .untilPresent(
+                        "the output of " + start.commands(),
+                        () -> Optional.of(Printed.of(fresh.printed())).filter(printed -> printed.has(shown)));
     }
 
     /** Closes every terminal, the last one first. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import testsupport.Await;
 import testsupport.Command;
 
 /**
@@ -54,12 +55,9 @@ final class Terminal implements AutoCloseable {
         type(commands);
         Path end = log.resolveSibling(log.getFileName() + "." + typed + ".end");
         say("echo $? > '" + end + ".new'; mv '" + end + ".new' '" + end + "'\n");
-        long deadline = System.nanoTime() + atMost.toNanos();
-        while (!Files.exists(end)) {
-            if (System.nanoTime() - deadline > 0 || !bash.isAlive()) {
-                throw new IllegalStateException("has not ended within " + atMost.toSeconds() + " s: " + commands);
-            }
-            TimeUnit.MILLISECONDS.sleep(LOOK.toMillis());
+        if (!Await.within(atMost).every(LOOK).reached(() -> Files.exists(end) || !bash.isAlive())
+                || !Files.exists(end)) {
+            throw new IllegalStateException("has not ended within " + atMost.toSeconds() + " s: " + commands);
         }
         return Integer.parseInt(Files.readString(end).strip());
     }

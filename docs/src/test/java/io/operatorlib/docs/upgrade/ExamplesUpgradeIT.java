@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.kube.RememberedValues;
-import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.File;
 import java.io.IOException;
@@ -30,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
@@ -56,7 +55,6 @@ class ExamplesUpgradeIT {
     @TempDir
     Path folder;
 
-    private final Scheduler scheduler = new RealScheduler();
     private final List<ChildProcess> processes = new ArrayList<>();
     /** The name of every pod that has run, by its UID. No Job can finish unnoticed. */
     private final Map<String, String> started = new TreeMap<>();
@@ -236,19 +234,13 @@ class ExamplesUpgradeIT {
         return Json.parse(text.replace('\'', '"'));
     }
 
-    private void await(Runnable assertion) throws IOException, InterruptedException {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                runPods();
-                assertion.run();
-                return;
-            } catch (AssertionError | RuntimeException e) {
-                if (scheduler.nanoTime() - end > 0) {
-                    throw new AssertionError(e + "\n" + Files.readString(folder.resolve("operators.log")), e);
-                }
-                scheduler.sleep(Duration.ofMillis(200));
-            }
-        }
+    private void await(Runnable assertion) {
+        Await.within(PATIENCE)
+                .every(Duration.ofMillis(200))
+                .showing(() -> Files.readString(folder.resolve("operators.log")))
+                .untilAsserted(RuntimeException.class, () -> {
+                    runPods();
+                    assertion.run();
+                });
     }
 }

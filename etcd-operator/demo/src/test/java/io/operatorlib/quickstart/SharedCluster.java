@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import testsupport.Await;
 import testsupport.Command;
 
 /** A local cluster with the operator, shared by all tests of a run. Each test has a namespace of its own. */

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Await;
 import testsupport.Programs;
 import testsupport.Slow;
 
@@ -90,7 +91,7 @@ class TroubleshootingPageE2E {
         if (looks && WRITING) {
             Await.pause(Duration.ofSeconds(4));
         }
-        Await.reached(Duration.ofSeconds(looks && !WRITING ? 30 : 0), () -> {
+        Await.within(Duration.ofSeconds(looks && !WRITING ? 30 : 0)).reached(() -> {
             last[0] = normalised(kubectl.run(command).text());
             return last[0].equals(step.output());
         });

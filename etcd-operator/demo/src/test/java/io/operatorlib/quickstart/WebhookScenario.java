@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import testsupport.Await;
 
 /** Disturbs the conversion webhook of an installed operator with two replicas, and waits each time until conversion works again. */
 public final class WebhookScenario {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import testsupport.Await;
 
 /** The acknowledged writes to an etcd cluster, none of which may ever be lost. */
 public final class WriteLog {

@@ -29,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import testsupport.Await;
 import testsupport.FreePorts;
 
 /**
@@ -145,21 +147,9 @@ final class CoreOsManifestsContract {
         reportTime(migrated.written() + " clusters migrated", begin);
     }
 
-    private interface Check {
-        boolean holds();
-    }
-
-    private void await(String what, Check check) {
+    private void await(String what, BooleanSupplier condition) {
         long begin = scheduler.nanoTime();
-        while (!check.holds()) {
-            assertThat(Duration.ofNanos(scheduler.nanoTime() - begin)).as(what).isLessThan(TIME_LIMIT);
-            try {
-                scheduler.sleep(Duration.ofMillis(50));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException(e);
-            }
-        }
+        Await.within(TIME_LIMIT).every(Duration.ofMillis(50)).until(what, condition);
         reportTime(what, begin);
     }
 

@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import testsupport.Await;
 
 /**
  * One life of a bulletin, in a namespace of its own: it is posted, edited and taken down, and an operator behind a proxy
@@ -76,15 +77,20 @@ final class Bulletin implements AutoCloseable {
     }
 
     static Operator operator(String namespace) {
-        return Operator.named("bulletins").defaults(Defaults.V0_4)
+        return Operator.named("bulletins")
+                .defaults(Defaults.V0_4)
                 .namespaces(List.of(namespace))
                 .controller(Controller.of(KIND)
                         .owns(V1ConfigMap.class)
-                        .reconcile(seen -> keepOnly(seen.spec().pages(), seen, Plan.of(new Status(seen.spec().pages())))).cleanup(FINALIZER, seen -> keepOnly(List.of(), seen, Plan.withoutStatus())));
+                        .reconcile(seen -> keepOnly(
+                                seen.spec().pages(),
+                                seen,
+                                Plan.of(new Status(seen.spec().pages()))))
+                        .cleanup(FINALIZER, seen -> keepOnly(List.of(), seen, Plan.withoutStatus())));
     }
 
     private static Plan<Status> keepOnly(List<String> pages, Observed<Spec, Status> seen, Plan<Status> start) {
-Plan<Status> plan = start;
+        Plan<Status> plan = start;
         for (String page : pages) {
             plan = plan.apply(new V1ConfigMap().metadata(seen.childMeta(page)).data(Map.of(PAGE, page)));
         }
@@ -211,14 +217,8 @@ Plan<Status> plan = start;
         }
     }
 
-    private void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = scheduler.nanoTime() + DEADLINE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (scheduler.nanoTime() - end > 0) {
-                throw new AssertionError("not within " + DEADLINE + ": " + what + "; there is " + state());
-            }
-            scheduler.sleep(LOOK);
-        }
+    private void await(String what, BooleanSupplier condition) {
+        Await.within(DEADLINE).every(LOOK).showing(this::state).until(what, condition);
     }
 
     /** Lets a server know the kind. */

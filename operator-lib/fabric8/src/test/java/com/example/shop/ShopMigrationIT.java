@@ -30,13 +30,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
@@ -323,11 +323,7 @@ class ShopMigrationIT {
                 .build();
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + DEADLINE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - end).as(what).isNegative();
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
+    private static void await(String what, BooleanSupplier condition) {
+        Await.within(DEADLINE).until(what, condition);
     }
 }

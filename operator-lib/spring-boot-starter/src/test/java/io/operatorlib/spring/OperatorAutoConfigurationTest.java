@@ -22,7 +22,6 @@ import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -32,6 +31,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import testsupport.Await;
 
 class OperatorAutoConfigurationTest {
     record PageSpec(String text) {}
@@ -80,14 +80,15 @@ class OperatorAutoConfigurationTest {
     private final ApplicationContextRunner withoutDefaults = new ApplicationContextRunner()
             .withConfiguration(
                     AutoConfigurations.of(OperatorAutoConfiguration.class, OperatorHealthAutoConfiguration.class));
-private final ApplicationContextRunner runner = withoutDefaults.withPropertyValues("operatorlib.defaults=V0_4");
+    private final ApplicationContextRunner runner = withoutDefaults.withPropertyValues("operatorlib.defaults=V0_4");
 
-@Test
-@SuppressWarnings("deprecation") // a finalizer in the form of 0.2
-void newerDefaultsApplyOnlyIfThePropertySelectsThem() {
+    @Test
+    @SuppressWarnings("deprecation") // a finalizer in the form of 0.2
+    void newerDefaultsApplyOnlyIfThePropertySelectsThem() {
         var withoutCleanup =
                 Controller.of(PAGE).finalizer("example.com/page").reconcile("second", seen -> Plan.withoutStatus());
-        var application = withoutDefaults.withUserConfiguration(Application.class)
+        var application = withoutDefaults
+                .withUserConfiguration(Application.class)
                 .withBean("second", Controller.class, () -> withoutCleanup)
                 .withPropertyValues("spring.application.name=pages");
 
@@ -148,11 +149,8 @@ void newerDefaultsApplyOnlyIfThePropertySelectsThem() {
         return lifecycle.operator().orElseThrow().httpAddress().isPresent();
     }
 
-    private static void await(java.util.function.BooleanSupplier condition) throws InterruptedException {
-        var scheduler = Schedulers.system();
-        while (!condition.getAsBoolean()) {
-            scheduler.sleep(Duration.ofMillis(10));
-        }
+    private static void await(java.util.function.BooleanSupplier condition) {
+        Await.until("the operator has acted", condition);
     }
 
     @Test

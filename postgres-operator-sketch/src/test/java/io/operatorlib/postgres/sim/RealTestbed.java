@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import testsupport.Await;
 import testsupport.Command;
 
 /** Real PostgreSQL on this machine, each server at an address of its own; as another user where the tests are root. */
@@ -118,17 +119,7 @@ final class RealTestbed implements ServerTestbed {
 
     @Override
     public void await(String what, BooleanSupplier condition) {
-        long end = scheduler.nanoTime() + SOON.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (scheduler.nanoTime() - end > 0) {
-                throw new AssertionError("not within " + SOON + ": " + what);
-            }
-            try {
-                scheduler.sleep(LOOK);
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
-        }
+        Await.within(SOON).every(LOOK).until(what, condition);
     }
 
     @Override

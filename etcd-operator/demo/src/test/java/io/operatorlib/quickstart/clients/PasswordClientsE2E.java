@@ -3,7 +3,6 @@ package io.operatorlib.quickstart.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.quickstart.SharedCluster;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.Programs;

@@ -8,7 +8,6 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.KubeApis;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LocalPrograms;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import testsupport.Await;
 
 /**
  * A local cluster with one operator for fault injection: processes can be killed and stopped, disks can be full, and the

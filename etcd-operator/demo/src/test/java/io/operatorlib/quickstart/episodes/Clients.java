@@ -9,7 +9,6 @@ import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.testing.linearizability.Action;
 import io.operatorlib.testing.linearizability.History;
 import io.operatorlib.testing.linearizability.Operation;
@@ -29,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import testsupport.Await;
 
 /**
  * Clients of an etcd cluster that write, read and compare-and-swap registers, each time at a random member, and record the

@@ -2,7 +2,6 @@ package io.operatorlib.quickstart.episodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.MemberList;
 import io.operatorlib.quickstart.Upgrade;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import testsupport.Await;
 
 /**
  * A seeded test of some fifteen seconds on a real etcd cluster: its clients work, it is resized, upgraded or gets another

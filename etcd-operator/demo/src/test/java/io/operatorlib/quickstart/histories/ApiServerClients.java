@@ -12,7 +12,6 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import testsupport.Await;
 
 /**
  * A writer and a watcher of ConfigMaps on an API server. The watcher lists again only when the server tells it that its resource

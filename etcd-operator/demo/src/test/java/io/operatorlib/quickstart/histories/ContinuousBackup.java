@@ -2,7 +2,6 @@ package io.operatorlib.quickstart.histories;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.ObjectStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import testsupport.Await;
 
 /** An encrypted continuous backup of the cluster db. The EtcdBackup, its Secret and its path in the bucket have the same name. */
 final class ContinuousBackup {

@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart.histories;
 
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.EtcdAdmin;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import testsupport.Await;
 
 /** The database of a running member. etcd maps it into memory, so it serves a changed byte at once. */
 record DatabaseFile(Path path) {

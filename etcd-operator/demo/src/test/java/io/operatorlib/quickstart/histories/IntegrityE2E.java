@@ -3,7 +3,6 @@ package io.operatorlib.quickstart.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.MemberAccess;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.Await;
 import testsupport.Slow;
 
 /**

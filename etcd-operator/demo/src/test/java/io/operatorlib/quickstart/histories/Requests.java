@@ -2,13 +2,13 @@ package io.operatorlib.quickstart.histories;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.quickstart.Await;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import testsupport.Await;
 
 /** The requests in the manifest of the cluster db. They stay in it, also when the cluster is created again. */
 final class Requests {

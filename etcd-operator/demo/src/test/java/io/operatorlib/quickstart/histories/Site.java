@@ -20,7 +20,6 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.ObjectStore;
 import io.operatorlib.spi.KubeApi;
@@ -35,6 +34,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import testsupport.Await;
 
 /** One namespace of the local cluster, as the user of a history sees it: resources by their manifests, and etcd by a client. */
 final class Site {

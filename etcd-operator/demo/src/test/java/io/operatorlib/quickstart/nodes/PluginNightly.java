@@ -2,7 +2,6 @@ package io.operatorlib.quickstart.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.OnCluster;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
+import testsupport.Await;
 
 /** What {@code kubectl etcd} needs a real kubelet and Job controller for. */
 class PluginNightly {

@@ -7,7 +7,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.Contents;
 import io.operatorlib.quickstart.EtcdAdmin;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
+import testsupport.Await;
 import testsupport.Command;
 
 /** The undo of a restore on three real nodes, each with its own local volumes. */

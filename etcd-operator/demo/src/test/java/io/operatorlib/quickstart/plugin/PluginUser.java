@@ -2,12 +2,12 @@ package io.operatorlib.quickstart.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.EtcdAdmin;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Command;
 

@@ -11,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ListQuery;
-import io.operatorlib.quickstart.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import testsupport.Await;
 import testsupport.Command;
 import testsupport.Programs;
 

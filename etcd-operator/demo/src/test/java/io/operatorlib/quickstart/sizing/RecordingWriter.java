@@ -1,11 +1,11 @@
 package io.operatorlib.quickstart.sizing;
 
-import io.operatorlib.quickstart.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import testsupport.Await;
 
 /**
  * An application that writes one new key after another, and moves to the next server after a failure. It records when each write

@@ -8,7 +8,6 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.ObjectStore;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import testsupport.Await;
 import testsupport.Programs;
 
 /** Three real nodes with the operator, an S3 server, and a namespace with the Secrets that a cluster and its backups need. */

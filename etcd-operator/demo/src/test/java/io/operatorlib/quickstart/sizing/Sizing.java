@@ -2,7 +2,6 @@ package io.operatorlib.quickstart.sizing;
 
 import io.etcd.jetcd.options.GetOption;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.nodes.RealCluster;
 import io.operatorlib.quickstart.sizing.RecordingWriter.Write;
 import io.operatorlib.testing.story.Teller;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import testsupport.Await;
 import testsupport.Command;
 import testsupport.Programs;
 

@@ -5,7 +5,6 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ListQuery;
-import io.operatorlib.quickstart.Await;
 import io.operatorlib.quickstart.monitoring.Prometheus;
 import io.operatorlib.quickstart.sizing.RecordingWriter.Write;
 import io.operatorlib.testing.story.Teller;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
+import testsupport.Await;
 
 /**
  * Cuts the nodes of etcd's leader, the operator and the uploader off the network in turn, while kube-apiserver writes. It fails if

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.Loopback;
@@ -81,19 +82,17 @@ final class RestoreOnRealEtcdIT {
         var request = HttpRequest.newBuilder(URI.create("http://" + host + ":2379/v3/kv/" + call))
                 .POST(HttpRequest.BodyPublishers.ofString(question.toString()))
                 .build();
-        long end = System.nanoTime() + START.toNanos();
-        while (true) {
+        return Await.within(START).untilPresent("etcd serves", () -> {
             try {
                 var answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
                 if (answer.statusCode() == 200) {
-                    return JsonParser.parseString(answer.body()).getAsJsonObject();
+                    return Optional.of(JsonParser.parseString(answer.body()).getAsJsonObject());
                 }
             } catch (ConnectException e) {
                 // it has not opened its port yet
             }
-            assertThat(System.nanoTime()).as("etcd serves within " + START).isLessThan(end);
-            Thread.sleep(50);
-        }
+            return Optional.empty();
+        });
     }
 
     private static String base64(String text) {

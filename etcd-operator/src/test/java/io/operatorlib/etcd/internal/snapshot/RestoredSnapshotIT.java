@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.Command;
 import testsupport.Loopback;
@@ -416,11 +417,8 @@ final class RestoredSnapshotIT {
         }
     }
 
-    private static void awaitCount(EtcdServer server, String key, int count) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        while (server.get(key).getCount() != count) {
-            assertThat(System.nanoTime()).as("the change is copied in time").isLessThan(end);
-            Thread.sleep(50);
-        }
+    private static void awaitCount(EtcdServer server, String key, int count) {
+        Await.within(Duration.ofMinutes(1))
+                .until("the change is copied", () -> server.get(key).getCount() == count);
     }
 }

@@ -1,11 +1,8 @@
 package io.operatorlib.testing.cluster;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.DeleteOptions;
@@ -13,7 +10,6 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import java.nio.file.Path;
@@ -23,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import testsupport.Await;
 
 /** A local cluster with what tests do to it. */
 final class ClusterTrial implements AutoCloseable {
@@ -34,7 +31,6 @@ final class ClusterTrial implements AutoCloseable {
     final LocalCluster cluster;
     final KubeClient client;
     private final Path folder;
-    private final Scheduler scheduler = new RealScheduler();
 
     ClusterTrial(Path folder) {
         this(folder, UnaryOperator.identity());
@@ -75,19 +71,10 @@ final class ClusterTrial implements AutoCloseable {
     }
 
     <T> T await(Supplier<Optional<T>> look, Supplier<String> otherwise) {
-        long end = scheduler.nanoTime() + DEADLINE.toNanos();
-        while (true) {
-            Optional<T> seen = look.get();
-            if (seen.isPresent()) {
-                return seen.get();
-            }
-            assertThat(scheduler.nanoTime() - end).as(otherwise).isNegative();
-            try {
-                scheduler.sleep(LOOK);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
+        return Await.within(DEADLINE)
+                .every(LOOK)
+                .showing(otherwise::get)
+                .untilPresent("a state of the cluster", look::get);
     }
 
     String log(String pod, String query) {

@@ -2,7 +2,6 @@ package io.operatorlib.testing.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.internal.RealScheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.Slow;
@@ -48,14 +48,10 @@ class LocalClusterEndIT {
     }
 
     private static void awaitNone(String mark) throws InterruptedException, IOException {
-        var scheduler = new RealScheduler();
-        long end = scheduler.nanoTime() + DEADLINE.toNanos();
-        while (!processes(mark).isEmpty()) {
-            assertThat(scheduler.nanoTime() - end)
-                    .as("left: " + processes(mark))
-                    .isNegative();
-            scheduler.sleep(Duration.ofMillis(20));
-        }
+        Await.within(DEADLINE)
+                .untilAsserted(() -> assertThat(processes(mark))
+                        .as("processes that are left")
+                        .isEmpty());
     }
 
     // the mark is in the environment of everything that the pod has started

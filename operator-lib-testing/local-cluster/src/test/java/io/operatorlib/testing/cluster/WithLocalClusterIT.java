@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CyclicBarrier;
@@ -31,6 +32,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import testsupport.Await;
 
 /** Runs the test classes in this file with a JUnit of their own, to see what is left afterwards. */
 class WithLocalClusterIT {
@@ -204,17 +206,14 @@ class WithLocalClusterIT {
     private static JsonObject startPod(KubeClient client, String name, Predicate<JsonObject> until)
             throws InterruptedException {
         String pods = "/api/v1/namespaces/default/pods";
-        JsonObject pod =
-                client.send(ApiRequest.of(Method.POST, pods).withBody("application/json", """
+        client.send(ApiRequest.of(Method.POST, pods).withBody("application/json", """
                 {"metadata": {"name": "%s"}, "spec": {"containers": [{"name": "a", "image": "a"}]}}""".formatted(name)));
-        long start = System.nanoTime();
-        while (!until.test(pod)) {
-            assertThat(Duration.ofNanos(System.nanoTime() - start))
-                    .as("%s", pod)
-                    .isLessThan(ClusterTrial.DEADLINE);
-            Thread.sleep(20);
-            pod = client.send(ApiRequest.of(Method.GET, pods + "/" + name));
-        }
-        return pod;
+        var get = ApiRequest.of(Method.GET, pods + "/" + name);
+        return Await.within(ClusterTrial.DEADLINE)
+                .every(Duration.ofMillis(20))
+                .showing(() -> client.send(get))
+                .untilPresent(
+                        "a state of the pod",
+                        () -> Optional.of(client.send(get)).filter(until));
     }
 }

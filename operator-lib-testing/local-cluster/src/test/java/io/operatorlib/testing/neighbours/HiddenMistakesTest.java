@@ -82,8 +82,12 @@ class HiddenMistakesTest {
 
     private static Broker startBroker(Sim sim, boolean finalizer, boolean viaPorts) {
         var broker = new Broker(SimCluster.in(sim, SimCluster.OPERATOR), new TreeSet<>());
-        var controller = finalizer ? Apps.controller().cleanup(FINALIZER, seen -> Apps.reported(seen).run(new Account(false))) : Apps.controller();
-broker.cluster.operator(ports -> Apps.operator(controller.handles(Account.class, (account, seen, context) -> {
+        var controller = finalizer
+                ? Apps.controller()
+                        .cleanup(FINALIZER, seen -> Apps.reported(seen).run(new Account(false)))
+                : Apps.controller();
+        broker.cluster.operator(ports -> Apps.operator(controller
+                        .handles(Account.class, (account, seen, context) -> {
                             if (viaPorts) {
                                 ports.effect(
                                         account.exists ? "broker put web" : "broker delete web",

@@ -84,7 +84,8 @@ class MistakesTest {
                                 Apps.scenario(
                                         "needs its child to clean up",
                                         ports -> Apps.controller()
-                                                .reconcile(Apps::withSettings).cleanup(FINALIZER, MistakesTest::needsItsChildToCleanUp))),
+                                                .reconcile(Apps::withSettings)
+                                                .cleanup(FINALIZER, MistakesTest::needsItsChildToCleanUp))),
                         Arguments.of(
                                 Neighbour.NEW_UID,
                                 "made secrets a second time, beside the orphans",

@@ -70,7 +70,7 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
 
     private Operator operator() {
         var options = ControllerOptions.of(ACCOUNT);
-return Operator.named("accounts")
+        return Operator.named("accounts")
                 .defaults(Defaults.V0_4)
                 .crd(Crd.hub(ACCOUNT))
                 .controller(Controller.of(ACCOUNT)
@@ -81,8 +81,8 @@ return Operator.named("accounts")
                                 "example.com/account",
                                 seen -> Plan.<Status>withoutStatus().run(new Sync(Map.of())))
                         .reconcile(this::reconcile))
-// otherwise the library withdraws Ready after a failed poll
-.options(bug == Bug.READY_WITHOUT_ANSWER ? options.expectsFailedPolls() : options);
+                // otherwise the library withdraws Ready after a failed poll
+                .options(bug == Bug.READY_WITHOUT_ANSWER ? options.expectsFailedPolls() : options);
     }
 
     private Plan<Status> reconcile(Observed<Spec, Status> seen) {

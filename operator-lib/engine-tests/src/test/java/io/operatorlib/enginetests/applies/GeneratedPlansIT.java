@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
+import testsupport.Await;
 import testsupport.Programs;
 import testsupport.Slow;
 
@@ -58,17 +59,6 @@ class GeneratedPlansIT {
     }
 
     private boolean await(BooleanSupplier holds) {
-        long end = scheduler.nanoTime() + DEADLINE.toNanos();
-        try {
-            while (!holds.getAsBoolean()) {
-                if (scheduler.nanoTime() - end > 0) {
-                    return false;
-                }
-                scheduler.sleep(LOOK);
-            }
-            return true;
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        return Await.within(DEADLINE).every(LOOK).reached(holds);
     }
 }

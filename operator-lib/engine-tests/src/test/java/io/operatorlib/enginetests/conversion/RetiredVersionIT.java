@@ -9,13 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
-import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.Command;
 import testsupport.FreePorts;
 import testsupport.Programs;
@@ -40,7 +39,6 @@ class RetiredVersionIT {
     @TempDir
     Path folder;
 
-    private final Scheduler scheduler = new RealScheduler();
     private KubeApiServerProcess server;
     private KubeClient client;
     private Retirement retirement;
@@ -158,18 +156,7 @@ class RetiredVersionIT {
                 .successful();
     }
 
-    private void await(Runnable assertion) throws InterruptedException {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                assertion.run();
-                return;
-            } catch (AssertionError | ApiException e) {
-                if (scheduler.nanoTime() - end > 0) {
-                    throw e;
-                }
-                scheduler.sleep(Duration.ofMillis(200));
-            }
-        }
+    private void await(Runnable assertion) {
+        Await.within(PATIENCE).untilAsserted(ApiException.class, assertion::run);
     }
 }

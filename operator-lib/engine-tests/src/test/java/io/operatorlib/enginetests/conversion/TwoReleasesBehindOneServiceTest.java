@@ -40,6 +40,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Await;
 
 /** A release that knows one version more than the other, side by side with it behind one Service. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -139,12 +140,8 @@ class TwoReleasesBehindOneServiceTest {
                 .anyMatch(entry -> Json.text(entry, "name").equals(version) && Json.flag(entry, "served"));
     }
 
-    private void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(scheduler.nanoTime()).as("waiting for " + what).isLessThan(end);
-            scheduler.sleep(Duration.ofMillis(20));
-        }
+    private void await(String what, BooleanSupplier condition) {
+        Await.within(PATIENCE).every(Duration.ofMillis(20)).until(what, condition);
     }
 
     private boolean written(String version, String name) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import testsupport.Await;
 
 /** An operator's webhook, found by the endpoints of its Service. */
 @Timeout(300)
@@ -51,9 +52,7 @@ class WebhookBehindServiceTest {
                     .hasMessageContaining("service \"websites\" not found");
             assertThat(work.ready()).isFalse();
             client.create(ENDPOINTS, "default", endpoints(work.address().getPort()), "test");
-            while (!work.ready()) {
-                scheduler.sleep(Duration.ofMillis(20));
-            }
+            Await.until("the webhook is ready", work::ready);
             client.create(V1, "default", website, "test");
             assertThat(Json.object(client.get(V2, new ResourceKey("default", "a")), "spec"))
                     .isEqualTo(Json.parse("{replicas: 2}"));

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import testsupport.Await;
 import testsupport.FreePorts;
 
 /** A story of an operator's webhook outside of the cluster, told on any API server. */
@@ -110,11 +111,7 @@ final class WebhookTrial {
     }
 
     private void await(String what, long since, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as("waiting for " + what).isLessThan(end);
-            clock.sleep(Duration.ofMillis(20));
-        }
+        Await.within(PATIENCE).every(Duration.ofMillis(20)).until(what, condition);
         report.append(what)
                 .append(" after ")
                 .append(Duration.ofNanos(System.nanoTime() - since).toMillis())

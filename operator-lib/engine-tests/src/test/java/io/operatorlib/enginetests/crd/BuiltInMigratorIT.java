@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Programs;
 import testsupport.Servers;
@@ -174,9 +175,7 @@ class BuiltInMigratorIT {
         assertThat(Json.object(read(crd), "metadata", "annotations").keySet())
                 .doesNotContain("operatorlib.io/storage-migration");
         install(Crd.hub(crd.kind()));
-        while (isOldVersionServed(crd)) {
-            scheduler.sleep(Duration.ofMillis(100));
-        }
+        Await.until("the old version is gone", () -> !isOldVersionServed(crd));
         // a single object in the removed version would make the list fail
         Served.await(server.api(), KindRef.of(crd.kind()), scheduler);
         var numbers = new ArrayList<Long>();

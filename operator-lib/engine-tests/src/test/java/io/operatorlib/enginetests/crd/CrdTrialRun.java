@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import testsupport.Await;
 
 /** One trial on a server: an object is stored, the definition changes, and what became of the object is told. */
 final class CrdTrialRun {
@@ -229,17 +230,9 @@ final class CrdTrialRun {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (scheduler.nanoTime() - end > 0) {
-                throw new AssertionError(trial + ": waited in vain until " + what);
-            }
-            try {
-                scheduler.sleep(POLL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError(e);
-            }
-        }
+        Await.within(PATIENCE)
+                .every(POLL)
+                .onClock(scheduler::nanoTime, scheduler::sleep)
+                .until(trial + ": " + what, condition);
     }
 }

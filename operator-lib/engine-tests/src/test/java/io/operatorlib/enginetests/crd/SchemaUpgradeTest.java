@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import testsupport.Await;
 
 /**
  * A CRD as release 765abb2c made it of the same types is replaced, and its objects stay. {@link CrdsOnRealServerIT} repeats
@@ -129,9 +130,11 @@ class SchemaUpgradeTest {
         client.create(THINGS, "default", thing("bad", "image: a, uri: 'a b', slots: {first: a}"), "user");
 
         new CrdRegistrar(api, scheduler, "upgrade").register(Crd.hub(KIND));
-        for (int i = 0; i < 600 && Json.at(client.get(THINGS, key("old")), "spec", "replicas") == null; i++) {
-            scheduler.sleep(Duration.ofMillis(100));
-        }
+        Await.within(Duration.ofMinutes(1))
+                .onClock(scheduler::nanoTime, scheduler::sleep)
+                .until(
+                        "the new default is served",
+                        () -> Json.at(client.get(THINGS, key("old")), "spec", "replicas") != null);
 
         Spec old = spec(client.apply(THINGS, key("old"), thing("old", stored), "user", true));
         assertThat(List.of(old.image(), old.size(), old.mounts(), old.modes()))

@@ -7,6 +7,7 @@ import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import testsupport.Await;
 
 /** Waits until objects of a kind can be had: a server that has established a definition may need a moment more. */
 final class Served {
@@ -15,18 +16,10 @@ final class Served {
 
     private Served() {}
 
-    static void await(KubeApi api, KindRef kind, Scheduler scheduler) throws InterruptedException {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                new KubeClient(api).version(ListQuery.all(kind));
-                return;
-            } catch (ApiException e) {
-                if (scheduler.nanoTime() - end > 0) {
-                    throw e;
-                }
-                scheduler.sleep(POLL);
-            }
-        }
+    static void await(KubeApi api, KindRef kind, Scheduler scheduler) {
+        Await.within(PATIENCE)
+                .every(POLL)
+                .onClock(scheduler::nanoTime, scheduler::sleep)
+                .untilAsserted(ApiException.class, () -> new KubeClient(api).version(ListQuery.all(kind)));
     }
 }

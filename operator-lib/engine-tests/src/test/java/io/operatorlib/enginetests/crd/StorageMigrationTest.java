@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Await;
 
 @Execution(ExecutionMode.CONCURRENT)
 class StorageMigrationTest {
@@ -258,20 +259,20 @@ class StorageMigrationTest {
     }
 
     /** A server takes a moment until it judges by a definition that was changed. */
-    private static void awaitRefusal(KubeClient client, ResourceKey key, Scheduler scheduler)
-            throws InterruptedException {
-        long end = scheduler.nanoTime() + PATIENCE.toNanos();
-        while (scheduler.nanoTime() < end) {
-            try {
-                var label = Json.parse("{\"metadata\":{\"labels\":{\"asked\":\"" + scheduler.nanoTime() + "\"}}}");
-                client.mergePatch(KindRef.of(RESTLESS_KIND), key, label, "user");
-            } catch (ApiException e) {
-                assertThat(e).hasMessageContaining("large numbers must change");
-                return;
-            }
-            scheduler.sleep(Duration.ofMillis(50));
-        }
-        throw new AssertionError("the definition never came into effect");
+    private static void awaitRefusal(KubeClient client, ResourceKey key, Scheduler scheduler) {
+        Await.within(PATIENCE)
+                .onClock(scheduler::nanoTime, scheduler::sleep)
+                .until("the definition is in effect", () -> {
+                    try {
+                        var label =
+                                Json.parse("{\"metadata\":{\"labels\":{\"asked\":\"" + scheduler.nanoTime() + "\"}}}");
+                        client.mergePatch(KindRef.of(RESTLESS_KIND), key, label, "user");
+                    } catch (ApiException e) {
+                        assertThat(e).hasMessageContaining("large numbers must change");
+                        return true;
+                    }
+                    return false;
+                });
     }
 
     @Test

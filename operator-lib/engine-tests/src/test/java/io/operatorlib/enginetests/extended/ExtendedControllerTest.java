@@ -37,6 +37,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import testsupport.Await;
 
 /** Reconcilers as client-java-extended has them, unchanged, on this engine. */
 class ExtendedControllerTest {
@@ -79,15 +80,7 @@ class ExtendedControllerTest {
     }
 
     private void comes(BooleanSupplier condition) {
-        long end = scheduler.nanoTime() + LONG.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(scheduler.nanoTime()).isLessThan(end);
-            try {
-                scheduler.sleep(Duration.ofMillis(2));
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
+        Await.within(LONG).every(Duration.ofMillis(2)).until("the controller has acted", condition);
     }
 
     private String count(String namespace) {

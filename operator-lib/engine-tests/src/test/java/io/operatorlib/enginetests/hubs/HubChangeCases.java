@@ -46,6 +46,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import testsupport.Await;
 import testsupport.Slow;
 
 /** Releases that move the storage of {@link Notes} to v2, on any API server. */
@@ -394,18 +395,10 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
         });
     }
 
-    void await(Runnable check) throws InterruptedException {
-        long end = scheduler().nanoTime() + PATIENCE.toNanos();
-        while (true) {
-            try {
-                check.run();
-                return;
-            } catch (AssertionError | ApiException e) {
-                if (scheduler().nanoTime() - end > 0) {
-                    throw e;
-                }
-                scheduler().sleep(Duration.ofMillis(200));
-            }
-        }
+    void await(Runnable check) {
+        Await.within(PATIENCE)
+                .every(Duration.ofMillis(200))
+                .onClock(scheduler()::nanoTime, scheduler()::sleep)
+                .untilAsserted(ApiException.class, check::run);
     }
 }

@@ -13,8 +13,8 @@ import io.operatorlib.spi.KubeApi;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import testsupport.Await;
 import testsupport.Programs;
 
 /** A fencing policy on a real kube-apiserver. The benchmark {@code FenceLag} measures how soon it takes effect. */
@@ -101,21 +101,16 @@ class FencingPolicyIT {
         }
     }
 
-    private static void awaitFenced(KubeApi pod, boolean fenced) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (true) {
+    private static void awaitFenced(KubeApi pod, boolean fenced) {
+        Await.within(Duration.ofSeconds(30)).until(fenced ? "a write is refused" : "a write succeeds", () -> {
             try (var reply = pod.send(ApiRequest.of(Method.PATCH, MAPS + "/page")
                     .withBody("application/merge-patch+json", "{\"data\":{\"n\":\"" + System.nanoTime() + "\"}}"))) {
                 boolean refused = reply.status() == 403 || reply.status() == 422;
                 if (refused) {
                     assertThat(reply.text()).contains("the lease is held by");
                 }
-                if (fenced ? refused : reply.ok()) {
-                    return;
-                }
+                return fenced ? refused : reply.ok();
             }
-            assertThat(System.nanoTime()).isLessThan(end);
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
+        });
     }
 }

@@ -13,9 +13,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import testsupport.Await;
 import testsupport.Command;
 
 /** Processes of {@link WriterProgram}, each in a pod of its own and with a way to the server of its own. */
@@ -80,14 +80,8 @@ final class Replicas implements AutoCloseable {
         return replica;
     }
 
-    void await(String what, BooleanSupplier condition) throws InterruptedException {
-        Instant end = Instant.now().plus(PATIENCE);
-        while (!condition.getAsBoolean()) {
-            if (Instant.now().isAfter(end)) {
-                throw new AssertionError("not within " + PATIENCE + ": " + what + "\n" + logs());
-            }
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+    void await(String what, BooleanSupplier condition) {
+        Await.within(PATIENCE).every(Duration.ofMillis(10)).showing(this::logs).until(what, condition);
     }
 
     private String logs() {

@@ -43,6 +43,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import testsupport.Await;
 
 /**
  * A namespace with an operator whose reconciler a test chooses, on the API server for tests or on a real one. JSON in its
@@ -249,11 +250,7 @@ public final class Workshop implements AutoCloseable {
             sim.eventually(DEADLINE, what, holds);
             return;
         }
-        long end = scheduler.nanoTime() + DEADLINE.toNanos();
-        while (!holds.getAsBoolean()) {
-            assertThat(scheduler.nanoTime() - end).as(what).isNegative();
-            pass(LOOK);
-        }
+        Await.within(DEADLINE).every(LOOK).until(what, holds);
     }
 
     public void pass(Duration time) {

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import testsupport.Samples;
+import testsupport.Shrinker;
 
 /** A reconciler and what happens to it, as data. {@link #toString} is the Java expression that builds it. */
 record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
@@ -260,20 +261,7 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
 
     /** Removes parts, moves, options and traits, until the program would no longer fail without any single one. */
     Program shrink(Predicate<Program> fails) {
-        Program least = this;
-        int next = 0;
-        for (int inVain = 0; inVain < least.smaller().size(); ) {
-            next %= least.smaller().size();
-            Program candidate = least.smaller().get(next);
-            if (fails.test(candidate)) {
-                least = candidate;
-                inVain = 0;
-            } else {
-                next++;
-                inVain++;
-            }
-        }
-        return least;
+        return Shrinker.shrink(this, Program::smaller, fails);
     }
 
     private List<Program> smaller() {

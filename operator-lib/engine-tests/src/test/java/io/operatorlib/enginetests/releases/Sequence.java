@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import testsupport.Shrinker;
 
 /** What a team, an administrator and the users do to one CRD over the years. Its text is the Java that builds it. */
 record Sequence(List<Trait> traits, List<Move> moves) {
@@ -201,20 +202,7 @@ record Sequence(List<Trait> traits, List<Move> moves) {
 
     /** Removes moves, traits and arguments, until the sequence would no longer fail without any single one. */
     Sequence shrink(Predicate<Sequence> fails) {
-        Sequence least = this;
-        int next = 0;
-        for (int inVain = 0; inVain < least.listSmaller().size(); ) {
-            next %= least.listSmaller().size();
-            Sequence candidate = least.listSmaller().get(next);
-            if (fails.test(candidate)) {
-                least = candidate;
-                inVain = 0;
-            } else {
-                next++;
-                inVain++;
-            }
-        }
-        return least;
+        return Shrinker.shrink(this, Sequence::listSmaller, fails);
     }
 
     private List<Sequence> listSmaller() {

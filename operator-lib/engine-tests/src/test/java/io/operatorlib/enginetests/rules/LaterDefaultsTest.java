@@ -203,9 +203,14 @@ class LaterDefaultsTest {
 
     @Test
     void aCleanupRepeatsAnActionOnlyOnceWhileItsNewRecordCannotBeStored() {
-        apps.start(Defaults.V0_4, controller().reconcile(seen -> backUp(seen, "action", "dump")).cleanup(FINALIZER, seen -> backUp(seen, "action", "dump")));
+        apps.start(
+                Defaults.V0_4,
+                controller()
+                        .reconcile(seen -> backUp(seen, "action", "dump"))
+                        .cleanup(FINALIZER, seen -> backUp(seen, "action", "dump")));
         apps.declare("a", "");
-        var outage = new ApiFault.Refuse(request -> request.body().contains("child.renewed"), 500, "InternalError", Duration.ZERO);
+        var outage = new ApiFault.Refuse(
+                request -> request.body().contains("child.renewed"), 500, "InternalError", Duration.ZERO);
 
         apps.sim.begin(outage);
         apps.delete("a");

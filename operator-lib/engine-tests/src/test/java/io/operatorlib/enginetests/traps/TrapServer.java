@@ -32,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import testsupport.Await;
 
 /** An API server over plain HTTP, in real time, that fails as it is told. */
 final class TrapServer implements AutoCloseable {
@@ -193,15 +194,7 @@ final class TrapServer implements AutoCloseable {
 
     /** Waits for something that another thread does, and tells whether it came. */
     static boolean comes(BooleanSupplier condition, Duration atMost) {
-        var scheduler = new RealScheduler();
-        long end = scheduler.nanoTime() + atMost.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (scheduler.nanoTime() > end) {
-                return false;
-            }
-            pass(Duration.ofMillis(2));
-        }
-        return true;
+        return Await.within(atMost).every(Duration.ofMillis(2)).reached(condition);
     }
 
     static boolean comes(BooleanSupplier condition) {

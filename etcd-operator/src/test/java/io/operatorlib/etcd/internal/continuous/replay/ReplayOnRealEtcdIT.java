@@ -11,10 +11,12 @@ import io.operatorlib.etcd.internal.snapshot.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Await;
 import testsupport.Command;
 import testsupport.Loopback;
 import testsupport.Programs;
@@ -158,18 +161,20 @@ final class ReplayOnRealEtcdIT {
     }
 
     /** Returns the ID of the cluster. */
-    private String awaitStored(long revision) throws InterruptedException {
-        for (int attempt = 0; attempt < 500; attempt++) {
-            for (var period : Run.snapshot("list", "--cluster=shop/db", "--target=file://" + folder)
-                    .result()
-                    .getAsJsonArray("periods")) {
-                if (period.getAsJsonObject().get("toRevision").getAsLong() >= revision) {
-                    return period.getAsJsonObject().get("clusterId").getAsString();
-                }
-            }
-            Thread.sleep(250);
-        }
-        throw new AssertionError("revision " + revision + " was not stored");
+    private String awaitStored(long revision) {
+        return Await.within(Duration.ofMinutes(2))
+                .every(Duration.ofMillis(250))
+                .untilPresent("revision " + revision + " is stored", () -> {
+                    for (var period : Run.snapshot("list", "--cluster=shop/db", "--target=file://" + folder)
+                            .result()
+                            .getAsJsonArray("periods")) {
+                        if (period.getAsJsonObject().get("toRevision").getAsLong() >= revision) {
+                            return Optional.of(
+                                    period.getAsJsonObject().get("clusterId").getAsString());
+                        }
+                    }
+                    return Optional.empty();
+                });
     }
 
     /** The uploader asks for hashes too seldom for a test. Returns the revision. */

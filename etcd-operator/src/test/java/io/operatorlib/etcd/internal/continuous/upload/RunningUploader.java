@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.continuous.upload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.gson.Gson;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
 import io.operatorlib.etcd.internal.program.SnapshotCommand;
@@ -14,13 +13,16 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import testsupport.Await;
 import testsupport.Loopback;
 
 /** {@code snapshot follow} in a thread of this process, observed through {@code GET /status}. */
@@ -43,21 +45,21 @@ final class RunningUploader implements AutoCloseable {
     }
 
     UploaderReport await(Predicate<UploaderReport> condition) {
-        var end = Instant.now().plus(PATIENCE);
-        String last = "";
-        while (Instant.now().isBefore(end) && !exitCode.isDone()) {
-            try (var in = URI.create("http://" + host + ":2383/status").toURL().openStream()) {
-                last = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-                var report = new Gson().fromJson(last, UploaderReport.class);
-                if (condition.test(report)) {
-                    return report;
-                }
-            } catch (IOException e) {
-                last = e.toString();
+        var last = new AtomicReference<>("");
+        Callable<String> state = () -> last + "; result: " + out.toString(StandardCharsets.UTF_8);
+        return Await.within(PATIENCE).showing(state).untilPresent("the uploader's report", () -> {
+            if (exitCode.isDone()) {
+                throw new AssertionError("the uploader has ended; the last report is " + state.call());
             }
-            Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(200));
-        }
-        throw new AssertionError("the last report is " + last + "; result: " + out.toString(StandardCharsets.UTF_8));
+            try (var in = URI.create("http://" + host + ":2383/status").toURL().openStream()) {
+                last.set(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                return Optional.of(new Gson().fromJson(last.get(), UploaderReport.class))
+                        .filter(condition);
+            } catch (IOException e) {
+                last.set(e.toString());
+                return Optional.empty();
+            }
+        });
     }
 
     UploaderReport awaitStored(long revision) {

@@ -40,6 +40,7 @@ import okhttp3.WebSocketListener;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import testsupport.Await;
 
 @Timeout(60)
 class ApiServerHttpsTest {
@@ -332,13 +333,10 @@ class ApiServerHttpsTest {
         awaitThreads(before);
     }
 
-    private void awaitThreads(long before) throws InterruptedException {
-        Duration waited = Duration.ZERO;
-        while (threads() > before && waited.compareTo(Duration.ofSeconds(30)) < 0) {
-            scheduler.sleep(Duration.ofMillis(50));
-            waited = waited.plusMillis(50);
-        }
-        assertThat(threads()).isLessThanOrEqualTo(before);
+    private void awaitThreads(long before) {
+        Await.within(Duration.ofSeconds(30))
+                .showing(() -> threads())
+                .until("at most " + before + " threads", () -> threads() <= before);
     }
 
     private long threads() {

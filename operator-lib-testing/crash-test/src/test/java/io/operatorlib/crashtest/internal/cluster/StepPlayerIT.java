@@ -16,11 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.Await;
 import testsupport.Programs;
 
 /** Steps and {@code exec} in a cluster without an operator. */
@@ -128,10 +128,10 @@ class StepPlayerIT {
             var player = new StepPlayer(cluster);
             for (Step step : scenario.steps()) {
                 player.act(step);
-                long end = System.nanoTime() + PATIENCE.toNanos();
-                while (!player.unmet(step).isEmpty() && System.nanoTime() - end < 0) {
-                    LockSupport.parkNanos(POLL.toNanos());
-                }
+                Await.within(PATIENCE)
+                        .every(POLL)
+                        .showing(() -> player.explain(step))
+                        .until(step.describe(), () -> player.unmet(step).isEmpty());
                 assertThat(player.explain(step)).as(step.describe()).isEmpty();
             }
             mistakesAreExplained(player);

@@ -3,7 +3,6 @@ package io.operatorlib.testing.cluster.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.operatorlib.internal.RealScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Await;
 import testsupport.Command;
 import testsupport.Prerequisites;
 
@@ -53,12 +53,9 @@ class DisksIT {
         program.await(() -> !program.output().isEmpty());
         assertThat(mounted(folder)).isTrue();
         program.process().destroyForcibly().waitFor();
-        var scheduler = new RealScheduler();
-        long end = scheduler.nanoTime() + DEADLINE.toNanos();
-        while (mounted(folder)) {
-            assertThat(scheduler.nanoTime() - end).as("still mounted").isNegative();
-            scheduler.sleep(Duration.ofMillis(20));
-        }
+        Await.within(DEADLINE)
+                .untilAsserted(
+                        () -> assertThat(mounted(folder)).as("still mounted").isFalse());
     }
 
     /** Mounts a folder and is killed. */

@@ -15,16 +15,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 
 /** Ports that programs in pods open, and how {@code kubectl port-forward} reaches them. */
 class PodNetworkIT {
-    private static final long DEADLINE_NANOS = 30_000_000_000L;
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     /** Listens on each address and port that is given, and answers with its name. */
     static final class Listener {
@@ -110,17 +112,15 @@ class PodNetworkIT {
     }
 
     /** Connects again until the program has started. */
-    private static String answer(PodProcesses pods, String uid, int port) throws IOException {
-        long end = System.nanoTime() + DEADLINE_NANOS;
-        while (true) {
+    private static String answer(PodProcesses pods, String uid, int port) {
+        var refusal = new AtomicReference<ConnectException>();
+        return Await.within(DEADLINE).showing(refusal::get).untilPresent(uid + " answers", () -> {
             try (Socket socket = pods.connect(pod(uid), port)) {
-                return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                return Optional.of(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
             } catch (ConnectException e) {
-                if (System.nanoTime() - end > 0) {
-                    throw e;
-                }
-                LockSupport.parkNanos(50_000_000);
+                refusal.set(e);
+                return Optional.empty();
             }
-        }
+        });
     }
 }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import testsupport.Await;
 
 class LifecycleTest {
 
@@ -84,11 +85,9 @@ class LifecycleTest {
                         .reconcile(seen -> Plan.withoutStatus()));
         for (int round = 0; round < 2; round++) {
             var running = operator.start(OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler));
-            long end = scheduler.nanoTime() + Duration.ofSeconds(30).toNanos();
-            while (!running.ready() && scheduler.nanoTime() < end) {
-                scheduler.sleep(Duration.ofMillis(5));
-            }
-            assertThat(running.ready()).isTrue();
+            Await.within(Duration.ofSeconds(30))
+                    .every(Duration.ofMillis(5))
+                    .until("the operator is ready", running::ready);
             assertThat(running.stop(Duration.ofSeconds(5))).isTrue();
             assertThat(running.ready()).isFalse();
         }
@@ -119,11 +118,7 @@ class LifecycleTest {
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
                         .reconcile(seen -> Plan.withoutStatus()))
                 .start(OperatorEnvironment.of(withOldLibrary, scheduler));
-        long end = scheduler.nanoTime() + Duration.ofSeconds(30).toNanos();
-        while (running.healthy() && scheduler.nanoTime() < end) {
-            scheduler.sleep(Duration.ofMillis(5));
-        }
-        assertThat(running.healthy()).isFalse();
+        Await.within(Duration.ofSeconds(30)).until("the operator is unhealthy", () -> !running.healthy());
         assertThat(running.problems())
                 .anySatisfy(problem -> assertThat(problem)
                         .contains("informer-configmaps", "has to be restarted", "okhttp3.Headers.iterator()"));

@@ -38,6 +38,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
@@ -100,12 +101,8 @@ class OperatorProcessIT {
         }
     }
 
-    private void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = scheduler.nanoTime() + LONG.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(scheduler.nanoTime()).as("%s: %s", what, log()).isLessThan(end);
-            scheduler.sleep(Duration.ofMillis(20));
-        }
+    private void await(String what, BooleanSupplier condition) {
+        Await.within(LONG).every(Duration.ofMillis(20)).showing(this::log).until(what, condition);
     }
 
     private int port() throws InterruptedException {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import testsupport.Await;
 import testsupport.Programs;
 
 /** Three shards on a real API server, which all register the CRD. A resource moves by a field, and then by a label. */
@@ -59,10 +60,8 @@ class ShardsOnRealServerIT {
                 .start(OperatorEnvironment.of(api, scheduler)));
     }
 
-    private void await(BooleanSupplier reached) throws InterruptedException {
-        while (!reached.getAsBoolean()) {
-            scheduler.sleep(Duration.ofMillis(50));
-        }
+    private void await(BooleanSupplier reached) {
+        Await.until("the shards have acted", reached);
     }
 
     private List<JsonObject> childrenWith(KubeClient client, String shard) throws InterruptedException {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.Programs;
 
 /** An operator whose children are of two kinds that are not Kubernetes' own, on a local cluster and a real API server. */
@@ -95,14 +96,11 @@ class KindsOnClustersIT {
                     .start(OperatorEnvironment.of(api, scheduler));
         }
 
-        void await(String what, BooleanSupplier so) throws InterruptedException {
-            long end = scheduler.nanoTime() + DEADLINE.toNanos();
-            while (!so.getAsBoolean()) {
-                assertThat(scheduler.nanoTime() - end)
-                        .as(() -> what + "; shop: " + client.find(SHOPS, CORNER) + "; " + operator.problems())
-                        .isNegative();
-                scheduler.sleep(LOOK);
-            }
+        void await(String what, BooleanSupplier so) {
+            Await.within(DEADLINE)
+                    .every(LOOK)
+                    .showing(() -> client.find(SHOPS, CORNER) + "; " + operator.problems())
+                    .until(what, so);
         }
 
         JsonObject shop() {

@@ -31,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import testsupport.Await;
 import testsupport.Programs;
 
 /** A real API server sends only metadata where the operator asks for that, and Secrets are followed all the same. */
@@ -150,11 +151,7 @@ class ReferencesOnRealServerIT {
         await(key + " shows " + length, () -> Json.number(-1, client.get(GREETINGS, key), "status", "pages") == length);
     }
 
-    private void await(String what, BooleanSupplier so) throws InterruptedException {
-        long end = scheduler.nanoTime() + DEADLINE.toNanos();
-        while (!so.getAsBoolean()) {
-            assertThat(scheduler.nanoTime() - end).as(what).isNegative();
-            scheduler.sleep(Duration.ofMillis(50));
-        }
+    private void await(String what, BooleanSupplier so) {
+        Await.within(DEADLINE).until(what, so);
     }
 }

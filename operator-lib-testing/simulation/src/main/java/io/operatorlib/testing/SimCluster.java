@@ -519,7 +519,25 @@ public final class SimCluster {
         return objects;
     }
 
-    /** Whether an object has a condition of this type with status {@code True}. */
+    /**
+     * Whether a custom resource exists and has the condition {@code Ready=True} for its present spec. As for {@code kubectl wait},
+     * a condition of a former generation does not count.
+     *
+     * <pre>{@code
+     * scenario.eventually("the wiki is ready", cluster -> cluster.isReady(WIKI, "team"))
+     * }</pre>
+     */
+    public boolean isReady(ObjectKind<?> kind, String name) {
+        JsonObject object = get(path(KindRef.of(kind), name)).orElseGet(JsonObject::new);
+        long generation = Json.number(0, object, "metadata", "generation");
+        long ofStatus = Json.number(generation, object, "status", "observedGeneration");
+        return Json.objects(object, "status", "conditions").stream()
+                .anyMatch(condition -> Json.text(condition, "type").equals("Ready")
+                        && Json.text(condition, "status").equals("True")
+                        && Json.number(ofStatus, condition, "observedGeneration") == generation);
+    }
+
+    /** Whether an object has a condition of this type with status {@code True}, of any generation. See also {@link #isReady}. */
     public static boolean holds(JsonObject object, String condition) {
         var status = object.getAsJsonObject("status");
         if (status == null || !status.has("conditions")) {

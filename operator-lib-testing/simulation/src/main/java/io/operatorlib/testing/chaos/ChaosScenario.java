@@ -44,7 +44,7 @@ import org.immutables.value.Value;
  *         .given(WEBSITE, "hello", new WebsiteSpec("Hello", "It works."))
  *         .edit("another title", WEBSITE, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
  *         .eventually("the page exists", cluster -> cluster.get(V1ConfigMap.class, "hello-page").isPresent());
- * return Checks.V0_4.tests(scenario);
+ * return Checks.V0_5.tests(scenario);
  * }</pre>
  *
  * <p>Every scenario has common faults, such as a crash of the operator. Add your own with {@link #fault(Fault)}.
@@ -62,6 +62,9 @@ public final class ChaosScenario<W> {
 
     /** A condition with its name in reports. */
     record Named<T>(String name, T value) {}
+
+    /** The arguments of {@link #exempt}. */
+    record Exemption(RuleName rule, String subject, String reason) {}
 
     private final ImmutableParts<W> parts;
 
@@ -95,6 +98,8 @@ public final class ChaosScenario<W> {
         abstract List<Consumer<W>> cleanups();
 
         abstract Map<Enum<?>, String> switchedOff();
+
+        abstract List<Exemption> exemptions();
 
         abstract Set<String> inexpressible();
 
@@ -393,7 +398,36 @@ public final class ChaosScenario<W> {
      * @param reason why the operator need not pass it; the log repeats it
      */
     public ChaosScenario<W> withoutCheck(String check, String reason) {
-        return switchOff(CheckName.parse(check), "check", reason);
+        var all = new ArrayList<Enum<?>>(List.of(CheckName.values()));
+        all.addAll(List.of(RuleName.values()));
+        return switchOff(findByName(check, "check", all), "check", reason);
+    }
+
+    /**
+     * Exempts one object, field or call from a rule of {@link Checks#V0_5}. The rule's failure prints the first two arguments.
+     *
+     * <pre>{@code
+     * scenario.exempt("mountedFiles", "configmaps/hello-page", "the server reads the page for each request")
+     * }</pre>
+     *
+     * @param rule the name of its test
+     * @param subject as the failure names it; {@code *} is any text
+     * @param reason why the operator is right; the log repeats it
+     */
+    public ChaosScenario<W> exempt(String rule, String subject, String reason) {
+        if (reason.isBlank()) {
+            throw new IllegalArgumentException("give the reason why " + subject + " is exempt from " + rule);
+        }
+        var exemption = new Exemption(findByName(rule, "rule", List.of(RuleName.values())), subject, reason);
+        return new ChaosScenario<>(parts.withExemptions(plus(parts.exemptions(), exemption)));
+    }
+
+    private static <E> E findByName(String name, String noun, List<E> all) {
+        return all.stream()
+                .filter(one -> one.toString().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only " + all));
     }
 
     /**
@@ -459,6 +493,10 @@ public final class ChaosScenario<W> {
 
     ChaosScenario<W> withWholeLife(WholeLife<W> life) {
         return new ChaosScenario<>(parts.withWholeLife(life));
+    }
+
+    List<Exemption> exemptions(RuleName rule) {
+        return parts.exemptions().stream().filter(one -> one.rule() == rule).toList();
     }
 
     Set<String> inexpressibleFields() {

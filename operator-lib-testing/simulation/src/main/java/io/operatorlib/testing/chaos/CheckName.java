@@ -3,7 +3,6 @@ package io.operatorlib.testing.chaos;
 import com.google.common.base.CaseFormat;
 import io.operatorlib.testing.BlindSpot;
 import io.operatorlib.testing.internal.InjectionRuns;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,14 +26,6 @@ enum CheckName {
     MISSED_EVENTS,
     OVERTAKING_EDITS,
     RANDOM_FAULTS;
-
-    static CheckName parse(String text) {
-        return Stream.of(values())
-                .filter(check -> check.toString().equals(text))
-                .findFirst()
-                .orElseThrow(() ->
-                        new IllegalArgumentException("there is no check \"" + text + "\", only " + List.of(values())));
-    }
 
     /** The check whose failure has printed the replay option of this JVM; empty if there is none for the scenario. */
     static Optional<CheckName> findReplayed(String scenario) {

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import com.google.common.base.Suppliers;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
@@ -11,6 +12,8 @@ import io.operatorlib.testing.internal.checks.References;
 import io.operatorlib.testing.internal.checks.SpecEdits;
 import io.operatorlib.testing.internal.checks.Wiring;
 import io.operatorlib.testing.internal.neighbours.Deletions;
+import io.operatorlib.testing.internal.rules.Edits;
+import io.operatorlib.testing.internal.rules.Judge;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import io.operatorlib.testing.internal.users.ChangedVariables;
@@ -39,6 +42,7 @@ final class CheckSuite<W> {
     private final Chaos chaos;
     private final WholeLife<W> life;
     private final ChaosScenario<W> scenario;
+    private final Supplier<Edits> judgedEdits;
 
     CheckSuite(ChaosScenario<W> given, Chaos settings) {
         this.plain = given.afterFixture((sim, cluster) -> {
@@ -49,6 +53,29 @@ final class CheckSuite<W> {
         this.life = new WholeLife<>(
                 plain, chaos.trials(plain, TrialSet.ofUndisturbedRun()).survey());
         this.scenario = life.scenario();
+        this.judgedEdits = Suppliers.memoize(() -> new Edits(life.survey()));
+    }
+
+    Prepared prepare(RuleName rule) {
+        Optional<String> switchedOff = scenario.whyWithout(rule);
+        if (switchedOff.isPresent()) {
+            return new Omitted("switched off: " + switchedOff.get());
+        }
+        List<ChaosScenario.Exemption> exemptions = scenario.exemptions(rule);
+        var judge = new Judge(
+                rule.toString(),
+                exemptions.stream().map(ChaosScenario.Exemption::subject).toList());
+        return addRemark(
+                prepareTrials(rule, survey -> rule.deriveTrials(survey, judgedEdits.get(), judge), rule.whyNone),
+                exemptions.stream()
+                        .map(one -> "; exempt: " + one.subject() + " (" + one.reason() + ")")
+                        .collect(Collectors.joining()));
+    }
+
+    private static Prepared addRemark(Prepared check, String remark) {
+        return check instanceof Applies applies
+                ? new Applies(() -> applies.test().get() + remark)
+                : check;
     }
 
     Prepared prepare(CheckName name) {
@@ -126,7 +153,7 @@ final class CheckSuite<W> {
                 : report(() -> chaos.playEach(edits.check(), () -> valid));
     }
 
-    private Prepared prepareTrials(CheckName name, Function<Survey, List<Trial>> source, String whyNone) {
+    private Prepared prepareTrials(Enum<?> name, Function<Survey, List<Trial>> source, String whyNone) {
         List<Trial> trials = source.apply(life.survey());
         return trials.isEmpty()
                 ? new Omitted(whyNone)

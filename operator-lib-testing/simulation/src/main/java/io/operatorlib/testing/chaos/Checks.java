@@ -3,8 +3,9 @@ package io.operatorlib.testing.chaos;
 import io.operatorlib.testing.internal.ReplayCommand;
 import io.operatorlib.testing.internal.RunningCheck;
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
  * class GreetingChaosTest {
  *     @TestFactory
  *     Stream<DynamicTest> thePageShowsTheText() {
- *         return Checks.V0_4.tests(ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
+ *         return Checks.V0_5.tests(ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
  *                 .given(GREETING, "hello", new GreetingSpec("hello"))
  *                 .edit("another text", GREETING, "hello", spec -> new GreetingSpec("good morning"))
  *                 .eventually("the page shows the text", GreetingChaosTest::showsTheText));
@@ -29,15 +30,21 @@ import org.junit.jupiter.api.DynamicTest;
  */
 public final class Checks {
     /** The checks of {@link Chaos}, and those of deletions, referenced objects, external systems and conversions. */
-    public static final Checks V0_4 = new Checks(EnumSet.allOf(CheckName.class));
+    public static final Checks V0_4 = new Checks(/* strict= */ false);
+
+    /**
+     * The checks of {@link #V0_4}, and rules that judge a single run by what Kubernetes would do with its objects.
+     */
+    public static final Checks V0_5 = new Checks(/* strict= */ true);
 
     /** As many random runs as a {@link ChaosTest} has. */
     private static final int SEEDS = 20;
 
-    private final Set<CheckName> names;
+    /** Whether the set has what {@link #V0_5} adds. */
+    private final boolean strict;
 
-    private Checks(Set<CheckName> names) {
-        this.names = names;
+    private Checks(boolean strict) {
+        this.strict = strict;
     }
 
     /**
@@ -53,17 +60,30 @@ public final class Checks {
     public Stream<DynamicTest> tests(ChaosScenario<?> scenario, Chaos settings) {
         String testClass = ReplayCommand.findTestClass();
         var suite = new CheckSuite<>(scenario, settings);
+        Optional<RuleName> replayedRule = RuleName.findReplayed(scenario.name());
+        Optional<CheckName> replayedCheck = CheckName.findReplayed(scenario.name());
+        var prepared = new LinkedHashMap<Enum<?>, CheckSuite.Prepared>();
+        if (strict && replayedCheck.isEmpty()) {
+            replayedRule
+                    .map(List::of)
+                    .orElse(List.of(RuleName.values()))
+                    .forEach(rule -> prepared.put(rule, suite.prepare(rule)));
+        }
+        if (!strict || replayedRule.isEmpty()) {
+            replayedCheck
+                    .map(List::of)
+                    .orElse(List.of(CheckName.values()))
+                    .forEach(check -> prepared.put(check, suite.prepare(check)));
+        }
         var tests = new ArrayList<DynamicTest>();
-        for (CheckName name :
-                CheckName.findReplayed(scenario.name()).map(Set::of).orElse(names)) {
+        prepared.forEach((name, check) -> {
             var running = new RunningCheck(testClass, scenario.name(), name.toString());
-            CheckSuite.Prepared check = suite.prepare(name);
             if (check instanceof CheckSuite.Applies applies) {
                 tests.add(DynamicTest.dynamicTest(name.toString(), () -> running.run(applies.test())));
             } else if (check instanceof CheckSuite.Omitted omitted) {
                 running.leaveOut(omitted.reason());
             }
-        }
+        });
         return tests.stream();
     }
 }

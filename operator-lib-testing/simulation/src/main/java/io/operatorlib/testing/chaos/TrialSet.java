@@ -70,11 +70,12 @@ record TrialSet(
     }
 
     /** The trials of one of the {@link Checks}. */
-    static TrialSet of(CheckName check, List<Trial> trials) {
+    static TrialSet of(Enum<?> check, List<Trial> trials) {
         return new TrialSet(
                 "disturbance",
                 "in",
-                "if that is intended, say why with ChaosScenario.withoutCheck(\"" + check + "\", reason)",
+                (check instanceof RuleName ? "if the whole rule does not fit your operator" : "if that is intended")
+                        + ", say why with ChaosScenario.withoutCheck(\"" + check + "\", reason)",
                 Duration.ZERO,
                 survey -> Optional.empty(),
                 List.of(new Source(check, survey -> trials, "")));

@@ -4,11 +4,13 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The last exception and the last refused write of an operator in one run. Reports show them early, because they are often the cause. */
@@ -20,12 +22,14 @@ public final class OperatorErrors {
     private static final int CONFLICT = 409;
     private static final int FIRST_ERROR = 400;
     private static final int NOT_FOUND = 404;
+    private static final int INVALID = 422;
 
     /** The API server can quote a whole pod template, and gives its reason after that. */
     private static final int WIDEST = 600;
 
     private final GeneratedValues generated;
     private final Map<String, Predicate<Outcome.Failed>> harmless = new HashMap<>();
+    private final Map<String, String> immutable = new TreeMap<>();
     private String exception = "";
     private String refusedWrite = "";
     private String refusal = "";
@@ -60,6 +64,23 @@ public final class OperatorErrors {
             refusedWrite = request.method() + " " + request.path() + " with " + status;
             refusal = answer;
         }
+        if (status == INVALID && ApiException.namesImmutableField(answer)) {
+            immutable.put(request.path(), answer);
+        }
+    }
+
+    /** Records a write that the API server has accepted. */
+    public void addSuccess(ApiRequest request) {
+        immutable.remove(request.path());
+    }
+
+    /** The API server's reason for each object whose last write would have changed an immutable field. */
+    public List<String> listImmutable() {
+        return immutable.values().stream().map(this::readMessage).toList();
+    }
+
+    private String readMessage(String answer) {
+        return shorten(answer.startsWith("{") ? Json.text(Json.parse(answer), "message") : answer);
     }
 
     void setHarmless(String kind, Predicate<Outcome.Failed> readyDespite) {
@@ -90,8 +111,7 @@ public final class OperatorErrors {
             lines.add(EXCEPTION + shorten(exception));
         }
         if (!refusedWrite.isEmpty()) {
-            lines.add(REFUSAL + LongNames.shortenIn(refusedWrite) + ": "
-                    + shorten(refusal.startsWith("{") ? Json.text(Json.parse(refusal), "message") : refusal));
+            lines.add(REFUSAL + LongNames.shortenIn(refusedWrite) + ": " + readMessage(refusal));
         }
         return lines;
     }

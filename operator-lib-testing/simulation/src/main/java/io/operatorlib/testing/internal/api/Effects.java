@@ -154,6 +154,7 @@ public final class Effects {
         }
         if (isOperator() && status < FIRST_FAILURE) {
             kernel.journal().generated().recordWrite(request, answer);
+            kernel.journal().errors().addSuccess(request);
         } else if (isOperator()) {
             kernel.journal().errors().addAnswer(request, status, answer);
         }

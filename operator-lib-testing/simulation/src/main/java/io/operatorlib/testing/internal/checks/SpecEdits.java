@@ -70,7 +70,7 @@ public final class SpecEdits {
             SpecSwitch.findAll(schema, first.spec(id))
                     .forEach(change -> specs.put(change.spec(), change.description()));
             if (!schema.isEmpty()) { // the spec of a built-in kind is not the operator's
-                SimilarValues.changeEach("spec", schema, first.spec(id))
+                SimilarValues.changeEach("spec", schema, first.spec(id), /* flips= */ false)
                         .forEach((path, changed) -> specs.putIfAbsent(changed.getAsJsonObject(), path + " is changed"));
             }
             specs.remove(first.spec(id));

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class Wiring {
     /** The fields of a pod's spec that name an object, with its resource. */
-    private static final Map<String, String> REFERENCES = Map.of(
+    public static final Map<String, String> REFERENCES = Map.of(
             "configMap",
             "configmaps",
             "configMapRef",

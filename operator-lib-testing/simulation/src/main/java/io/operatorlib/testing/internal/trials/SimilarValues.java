@@ -36,18 +36,23 @@ public final class SimilarValues {
         return Base64.getEncoder().encodeToString(change(text).getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** Copies of a value, each with one text or number changed or one list emptied, by the path of that field. */
-    public static Map<String, JsonElement> changeEach(String path, JsonObject schema, JsonElement value) {
+    /**
+     * Copies of a value, each with one text or number changed or one list emptied, by the path of that field.
+     *
+     * @param flips whether booleans are changed too
+     */
+    public static Map<String, JsonElement> changeEach(
+            String path, JsonObject schema, JsonElement value, boolean flips) {
         var copies = new LinkedHashMap<String, JsonElement>();
         if (value instanceof JsonObject object) {
             object.asMap()
                     .forEach((name, field) -> changeEach(
-                                    path + "." + name, Json.object(schema, "properties", name), field)
+                                    path + "." + name, Json.object(schema, "properties", name), field, flips)
                             .forEach((inner, changed) ->
                                     copies.put(inner, Json.with(object.deepCopy(), name, changed))));
         } else if (value instanceof JsonArray list && !list.isEmpty()) {
             int last = list.size() - 1;
-            changeEach(path + "[" + last + "]", Json.object(schema, "items"), list.get(last))
+            changeEach(path + "[" + last + "]", Json.object(schema, "items"), list.get(last), flips)
                     .forEach((inner, changed) -> {
                         JsonArray copy = list.deepCopy();
                         copy.set(last, changed);
@@ -65,6 +70,8 @@ public final class SimilarValues {
                     single.isString()
                             ? new JsonPrimitive(change(single.getAsString()))
                             : new JsonPrimitive(single.getAsLong() + 1));
+        } else if (flips && value instanceof JsonPrimitive flag) {
+            copies.put(path, new JsonPrimitive(!flag.getAsBoolean()));
         }
         return copies;
     }

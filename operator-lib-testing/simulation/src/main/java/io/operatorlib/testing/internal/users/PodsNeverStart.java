@@ -5,9 +5,9 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.Invariants;
-import io.operatorlib.testing.internal.trials.Marks;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.PodWebhook;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
@@ -25,14 +25,6 @@ import java.util.function.Supplier;
  * <p><b>Guarantees.</b> A new resource without a ready pod is not {@code Ready}. The revert of such an edit reaches the workload.
  */
 public final class PodsNeverStart {
-    private static final String URL = "https://" + Marks.MARK + ".invalid/refuse";
-
-    private static final String CONFIGURATION = """
-            {"webhooks": [{"name": "refuse.%s.test", "clientConfig": {"url": "%s"}, "sideEffects": "None",
-              "admissionReviewVersions": ["v1"], "rules": [
-                {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"], "operations": ["CREATE"]},
-                {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods/status"], "operations": ["UPDATE"]}]}]}""".formatted(Marks.MARK, URL);
-
     private final Stage stage;
 
     /** Whether broken pods are created and stay pending, instead of being refused. */
@@ -155,21 +147,15 @@ public final class PodsNeverStart {
 
     private void breakPods() {
         stage.leaveScenario();
-        stage.cluster.server().webhook(URL, this::answer);
-        stage.requireInjected(stage.api.create(
-                new ObjectKey("validatingwebhookconfigurations.admissionregistration.k8s.io", "", Marks.MARK),
-                Json.parse(CONFIGURATION)));
+        PodWebhook.install(stage, this::allows);
     }
 
-    private String answer(String review) {
-        JsonObject request = Json.object(Json.parse(review), "request");
+    private boolean allows(JsonObject request) {
         JsonObject labels = Json.object(request, "object", "metadata", "labels");
         boolean created = Json.text(request, "operation").equals("CREATE");
         if (created && !reverted && Survey.keepsPodsRunning("pods", Json.object(request, "object"))) {
             broken.add(labels);
         }
-        return """
-                {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
-                 "response": {"uid": "%s", "allowed": %s}}""".formatted(Json.text(request, "uid"), (created && pending) || !broken.contains(labels));
+        return (created && pending) || !broken.contains(labels);
     }
 }

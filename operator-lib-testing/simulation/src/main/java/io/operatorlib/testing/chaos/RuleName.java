@@ -1,0 +1,62 @@
+package io.operatorlib.testing.chaos;
+
+import com.google.common.base.CaseFormat;
+import io.operatorlib.testing.internal.rules.Edits;
+import io.operatorlib.testing.internal.rules.Endpoints;
+import io.operatorlib.testing.internal.rules.IgnoredFields;
+import io.operatorlib.testing.internal.rules.ImmutableFields;
+import io.operatorlib.testing.internal.rules.Judge;
+import io.operatorlib.testing.internal.rules.Links;
+import io.operatorlib.testing.internal.rules.LostStatus;
+import io.operatorlib.testing.internal.rules.MountedFiles;
+import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
+import io.operatorlib.testing.internal.rules.StartOrder;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The checks that {@link Checks#V0_5} adds, each of which judges single runs. Users write their names, so these never change. */
+enum RuleName {
+    LINKS("the operator makes no Ingress and no disruption budget"),
+    START_ORDER("no pod runs; add SimulatedWorkloads"),
+    IGNORED_FIELDS("the spec has no fields"),
+    IMMUTABLE_FIELDS("it needs a child, and a field or an edit"),
+    ENDPOINTS("it needs a Service, a workload, and a field or an edit"),
+    MOUNTED_FILES("it needs a mounted ConfigMap or Secret, and a field or an edit"),
+    LOST_STATUS("the operator runs no Job and no action"),
+    REGENERATED_SECRETS("the operator makes no Secret for a pod or an external system");
+
+    /** Why a scenario can have no trials. */
+    final String whyNone;
+
+    RuleName(String whyNone) {
+        this.whyNone = whyNone;
+    }
+
+    List<Trial> deriveTrials(Survey survey, Edits edits, Judge judge) {
+        return switch (this) {
+            case LINKS -> Links.trials(survey, judge);
+            case START_ORDER -> StartOrder.trials(survey, judge);
+            case IGNORED_FIELDS -> IgnoredFields.trials(edits, judge);
+            case IMMUTABLE_FIELDS -> ImmutableFields.trials(edits, judge);
+            case ENDPOINTS -> Endpoints.trials(edits, judge);
+            case MOUNTED_FILES -> MountedFiles.trials(edits, judge);
+            case LOST_STATUS -> LostStatus.trials(survey, judge);
+            case REGENERATED_SECRETS -> RegeneratedSecrets.trials(survey, judge);
+        };
+    }
+
+    /** The rule whose failure has printed the replay option of this JVM. */
+    static Optional<RuleName> findReplayed(String scenario) {
+        return Stream.of(values())
+                .filter(rule -> Chaos.replayedSeed(scenario + "/" + rule).isPresent())
+                .findFirst();
+    }
+
+    @Override
+    public String toString() {
+        return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.LOWER_CAMEL, name());
+    }
+}

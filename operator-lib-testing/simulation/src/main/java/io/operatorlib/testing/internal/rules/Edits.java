@@ -1,0 +1,106 @@
+package io.operatorlib.testing.internal.rules;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.SimilarValues;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The edits whose reactions rules judge: those of the scenario, and a small change of each field as soon as a spec has it.
+ * An edit runs once for all rules, and again only for a rule that has found something. Safe for use by several threads.
+ */
+public final class Edits {
+    /** @param subject the path of the changed field, or the name of the scenario's edit */
+    record Edit(String subject, boolean ofField) {
+        @Override
+        public String toString() {
+            return ofField ? "an edit of " + subject : "the edit \"" + subject + "\"";
+        }
+    }
+
+    private record Planned(Edit edit, String description, Phase start, Consumer<Stage> make) {}
+
+    private final List<Planned> planned = new ArrayList<>();
+    private final Map<String, Reaction> known = new ConcurrentHashMap<>();
+
+    public Edits(Survey survey) {
+        List<Phase> phases = survey.phases();
+        for (ObjectKey id : survey.resources()) {
+            var fields = new HashSet<String>();
+            for (Phase phase : phases) {
+                changeFields(phase, id).forEach((field, spec) -> {
+                    if (fields.add(field)) {
+                        planField(phase, id, field, spec.getAsJsonObject());
+                    }
+                });
+            }
+        }
+        for (int i = 1; i < phases.size(); i++) {
+            var edit = new Edit(phases.get(i).lastEdit(), /* ofField= */ false);
+            planned.add(new Planned(edit, edit.toString(), phases.get(i - 1), stage -> {
+                stage.scenario.edit(edit.subject());
+                stage.scenario.converge();
+            }));
+        }
+    }
+
+    private void planField(Phase phase, ObjectKey id, String field, JsonObject spec) {
+        String description = "in " + id + ", " + field + " is changed: " + Json.diff(phase.spec(id), spec);
+        planned.add(new Planned(new Edit(field, /* ofField= */ true), description, phase, stage -> {
+            stage.leaveScenario();
+            if (!stage.setSpec(id, spec, field + " is changed")) {
+                throw new Trial.Impossible("the API server refuses the edit of " + field);
+            }
+        }));
+    }
+
+    private static Map<String, JsonElement> changeFields(Phase phase, ObjectKey id) {
+        JsonObject schema = phase.schemas().getOrDefault(id, new JsonObject());
+        if (schema.isEmpty()) {
+            return Map.of(); // the resource is gone, or the spec of its built-in kind is not the operator's
+        }
+        Map<String, JsonElement> specs = SimilarValues.changeEach("spec", schema, phase.spec(id), /* flips= */ true);
+        specs.values().removeIf(phase.spec(id)::equals);
+        return specs;
+    }
+
+    /** A trial for each selected edit. The selection also gets the state before the edit. */
+    List<Trial> trials(
+            Judge judge, BiPredicate<Edit, Phase> selected, BiFunction<Edit, Reaction, Stream<Violation>> rule) {
+        return planned.stream()
+                .filter(one -> selected.test(one.edit(), one.start()))
+                .map(one -> new Trial(
+                        one.description(),
+                        stage -> play(stage, one, judge, reaction -> rule.apply(one.edit(), reaction))))
+                .toList();
+    }
+
+    private void play(Stage stage, Planned one, Judge judge, Function<Reaction, Stream<Violation>> rule) {
+        Reaction earlier = known.get(one.description());
+        if (earlier != null && judge.describeFirst(rule.apply(earlier)).isEmpty()) {
+            return;
+        }
+        stage.playUntil(one.start());
+        Supplier<Reaction> reaction = Reaction.record(stage);
+        one.make().accept(stage);
+        stage.awaitRest(Stage.SETTLED);
+        known.put(one.description(), reaction.get());
+        judge.awaitNone(stage, () -> rule.apply(reaction.get()));
+    }
+}

@@ -5,6 +5,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.pods.Revision;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
@@ -54,6 +55,9 @@ record EndState(
         PolledState polled) {
     /** Resources that change all the time. */
     static final Set<String> IGNORED = Set.of("events", "leases");
+
+    private static final String ANNOTATIONS = "metadata.annotations.";
+    private static final Value TRUE = new Value("\"True\"", "True");
 
     private static final Comparator<Difference> BY_FIELD = Comparator.comparing(
                     (Difference difference) -> difference.field().object().toString())
@@ -179,17 +183,20 @@ record EndState(
     /** The objects with the condition {@code Ready=True}. */
     Set<ObjectId> findReady() {
         return state.objects().keySet().stream()
-                .filter(id -> find(new Field(id, "status.conditions[Ready].status"))
-                        .equals(Optional.of(new Value("\"True\"", "True"))))
+                .filter(id ->
+                        find(new Field(id, "status.conditions[Ready].status")).equals(Optional.of(TRUE)))
                 .collect(Collectors.toSet());
     }
 
-    /** This state without what a fresh start cannot have: remembered values, marks, and volumes, which their claims stand for. */
+    /** This state without what a fresh start cannot have: remembered values, marks, the details of Jobs that run once, and volumes, which their claims stand for. */
     EndState withoutHistory() {
         var objects = new HashMap<ObjectId, Map<String, Value>>();
         state.objects().forEach((id, fields) -> {
             var kept = new HashMap<>(fields);
             kept.keySet().removeIf(EndState::isRemembered);
+            if (isDoneOnce(id, fields)) {
+                kept.keySet().removeIf(EndState::mayDependOnFirstSpec);
+            }
             if (!id.kind().equals("persistentvolumes") || !fields.containsKey("spec.claimRef.name")) {
                 objects.put(id, kept);
             }
@@ -197,12 +204,24 @@ record EndState(
         return new EndState(new State(objects), created, recreated, passwords, pods, polled);
     }
 
+    /** Whether an object is a Job of {@code oncePer} or {@code onceOn} that has succeeded. */
+    private static boolean isDoneOnce(ObjectId id, Map<String, Value> fields) {
+        return id.kind().equals("jobs.batch")
+                && fields.containsKey(ANNOTATIONS + Revision.ANNOTATION)
+                && fields.containsKey(ANNOTATIONS + Revision.SUBMITTED)
+                && TRUE.equals(fields.get("status.conditions[Complete].status"));
+    }
+
+    /** Such a Job rightly ignores later edits. Its text and its images show whether it should have run again. */
+    private static boolean mayDependOnFirstSpec(String path) {
+        return !path.equals(ANNOTATIONS + Revision.ANNOTATION) && !path.endsWith("].image");
+    }
+
     private static boolean isRemembered(String path) {
-        String annotations = "metadata.annotations.";
         return path.startsWith("status.conditions[" + RememberedValues.CONDITION + "]")
-                || path.startsWith(annotations + Remembered.MARK_PREFIX)
-                || (path.startsWith(annotations)
-                        && RememberedValues.isAnnotation(path.substring(annotations.length())));
+                || path.startsWith(ANNOTATIONS + Remembered.MARK_PREFIX)
+                || (path.startsWith(ANNOTATIONS)
+                        && RememberedValues.isAnnotation(path.substring(ANNOTATIONS.length())));
     }
 
     /** Names the objects of a resource that no run without faults has. */

@@ -287,6 +287,11 @@ public final class ApiServer {
         return store.revision();
     }
 
+    /** Refuses an invalid Ingress from now on, as Kubernetes does. Without this call, only its metadata is validated. */
+    public void validateIngresses() {
+        verbs.validateIngresses();
+    }
+
     /** Forgets all past changes, as a compaction of etcd does. Requests for an older revision then fail with 410. */
     public void compact() {
         store.compact();

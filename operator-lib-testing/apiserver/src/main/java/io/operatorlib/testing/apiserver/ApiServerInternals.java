@@ -31,6 +31,11 @@ public final class ApiServerInternals {
         server.verbs.deriveUids(derive);
     }
 
+    /** Whether the server validates the content of a kind, and not only its metadata. */
+    public static boolean validates(ApiServer server, ServedKind kind) {
+        return server.verbs.validates(kind);
+    }
+
     /** The first write of a user that was refused as a privilege escalation. */
     public static Optional<Escalations.Refusal> findEscalation(ApiServer server, String user) {
         return server.verbs.escalations().findRefusal(user);

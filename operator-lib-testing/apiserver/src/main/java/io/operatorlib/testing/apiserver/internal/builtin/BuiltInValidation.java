@@ -10,9 +10,11 @@ import io.operatorlib.testing.apiserver.internal.schema.GoStructs;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
 import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Validates objects of built-in kinds, except their metadata. Covers the rules that operators meet most. */
-final class BuiltInValidation {
+public final class BuiltInValidation {
     private static final Path SPEC = Path.of("spec");
     private static final Path TEMPLATE = Path.of("template").child("spec");
 
@@ -21,41 +23,56 @@ final class BuiltInValidation {
 
     private BuiltInValidation() {}
 
+    /** Whether a kind has rules here, or has nothing to validate beside its metadata. */
+    public static boolean covers(String kind) {
+        return kind.equals("Namespace")
+                || kind.equals("ServiceAccount")
+                || findRules(kind, new JsonObject()).isPresent();
+    }
+
     static List<Cause> create(String kind, JsonObject object) {
         var checks = new Checks();
-        JsonObject spec = Json.object(object, "spec");
-        switch (kind) {
-            case "Pod" -> PodRules.check(checks, spec, SPEC);
-            case "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet" -> WorkloadRules.check(checks, kind, spec);
-            case "ReplicationController" -> replicationController(checks, spec);
-            case "Job" -> WorkloadRules.job(checks, spec, SPEC);
-            case "CronJob" -> WorkloadRules.cronJob(checks, Json.string(Json.object(object, "metadata"), "name"), spec);
-            case "Service" -> ServiceRules.check(checks, spec);
-            case "Endpoints" -> ServiceRules.endpoints(checks, object);
-            case "EndpointSlice" -> ServiceRules.slice(checks, object);
-            case "ConfigMap" -> ConfigRules.configMap(checks, object);
-            case "Secret" -> ConfigRules.secret(checks, object);
-            case "PersistentVolumeClaim" -> StorageRules.claim(checks, spec, SPEC);
-            case "PersistentVolume" -> StorageRules.volume(checks, spec);
-            case "StorageClass" -> StorageRules.storageClass(checks, object);
-            case "Role", "ClusterRole" -> AccessRules.role(checks, object, kind.equals("Role"));
-            case "RoleBinding", "ClusterRoleBinding" -> AccessRules.binding(checks, object, kind.equals("RoleBinding"));
-            case "PodDisruptionBudget" -> disruptionBudget(checks, spec);
-            case "Lease" -> lease(checks, spec);
-            case "NetworkPolicy" -> networkPolicy(checks, spec);
-            case "PriorityClass" -> priorityClass(checks, object);
-            case "Event" -> EventRules.create(checks, object);
-            case "CustomResourceDefinition" -> checks.addAll(DefinitionRules.create(object));
-            case "PodTemplate" -> PodRules.check(checks, Json.object(object, "template", "spec"), TEMPLATE);
-            case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
-                ExtensionRules.webhooks(checks, object);
-            case "HorizontalPodAutoscaler" -> ExtensionRules.autoscaler(checks, spec);
-            case "CertificateSigningRequest" -> ExtensionRules.signingRequest(checks, spec);
-            case "IngressClass" -> ExtensionRules.ingressClass(checks, spec);
-            case "RuntimeClass" -> ExtensionRules.runtimeClass(checks, object);
-            default -> {}
-        }
+        findRules(kind, object).ifPresent(rules -> rules.accept(checks));
         return checks.causes();
+    }
+
+    private static Optional<Consumer<Checks>> findRules(String kind, JsonObject object) {
+        JsonObject spec = Json.object(object, "spec");
+        Consumer<Checks> rules = switch (kind) {
+            case "Pod" -> checks -> PodRules.check(checks, spec, SPEC);
+            case "Deployment", "ReplicaSet", "StatefulSet", "DaemonSet" ->
+                checks -> WorkloadRules.check(checks, kind, spec);
+            case "ReplicationController" -> checks -> replicationController(checks, spec);
+            case "Job" -> checks -> WorkloadRules.job(checks, spec, SPEC);
+            case "CronJob" ->
+                checks -> WorkloadRules.cronJob(checks, Json.string(Json.object(object, "metadata"), "name"), spec);
+            case "Service" -> checks -> ServiceRules.check(checks, spec);
+            case "Endpoints" -> checks -> ServiceRules.endpoints(checks, object);
+            case "EndpointSlice" -> checks -> ServiceRules.slice(checks, object);
+            case "ConfigMap" -> checks -> ConfigRules.configMap(checks, object);
+            case "Secret" -> checks -> ConfigRules.secret(checks, object);
+            case "PersistentVolumeClaim" -> checks -> StorageRules.claim(checks, spec, SPEC);
+            case "PersistentVolume" -> checks -> StorageRules.volume(checks, spec);
+            case "StorageClass" -> checks -> StorageRules.storageClass(checks, object);
+            case "Role", "ClusterRole" -> checks -> AccessRules.role(checks, object, kind.equals("Role"));
+            case "RoleBinding", "ClusterRoleBinding" ->
+                checks -> AccessRules.binding(checks, object, kind.equals("RoleBinding"));
+            case "PodDisruptionBudget" -> checks -> disruptionBudget(checks, spec);
+            case "Lease" -> checks -> lease(checks, spec);
+            case "NetworkPolicy" -> checks -> networkPolicy(checks, spec);
+            case "PriorityClass" -> checks -> priorityClass(checks, object);
+            case "Event" -> checks -> EventRules.create(checks, object);
+            case "CustomResourceDefinition" -> checks -> checks.addAll(DefinitionRules.create(object));
+            case "PodTemplate" -> checks -> PodRules.check(checks, Json.object(object, "template", "spec"), TEMPLATE);
+            case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
+                checks -> ExtensionRules.webhooks(checks, object);
+            case "HorizontalPodAutoscaler" -> checks -> ExtensionRules.autoscaler(checks, spec);
+            case "CertificateSigningRequest" -> checks -> ExtensionRules.signingRequest(checks, spec);
+            case "IngressClass" -> checks -> ExtensionRules.ingressClass(checks, spec);
+            case "RuntimeClass" -> checks -> ExtensionRules.runtimeClass(checks, object);
+            default -> null;
+        };
+        return Optional.ofNullable(rules);
     }
 
     static List<Cause> update(String kind, JsonObject object, JsonObject old) {

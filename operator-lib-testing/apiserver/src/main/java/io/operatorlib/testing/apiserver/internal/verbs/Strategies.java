@@ -7,12 +7,16 @@ import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
+import io.operatorlib.testing.apiserver.internal.builtin.BuiltInValidation;
+import io.operatorlib.testing.apiserver.internal.builtin.IngressRules;
 import io.operatorlib.testing.apiserver.internal.builtin.PodDefaults;
 import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
+import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The differences between kinds when objects are written. */
 final class Strategies {
@@ -24,10 +28,28 @@ final class Strategies {
     private final Identities identities;
     private final ServiceAddresses addresses;
 
+    volatile boolean validatesIngresses;
+
     Strategies(Store store, Identities identities) {
         this.store = store;
         this.identities = identities;
         this.addresses = new ServiceAddresses(store);
+    }
+
+    private boolean isValidatedIngress(ServedKind kind) {
+        return validatesIngresses && kind.resource().equals("ingresses.networking.k8s.io");
+    }
+
+    boolean validates(ServedKind kind) {
+        return kind.custom() || isValidatedIngress(kind) || BuiltInValidation.covers(kind.kind());
+    }
+
+    /** Adds the errors of the rules that a server has only on request. */
+    List<Cause> addOptionalCauses(ServedKind kind, JsonObject object, List<Cause> causes) {
+        return isValidatedIngress(kind)
+                ? Stream.concat(causes.stream(), IngressRules.check(object).stream())
+                        .toList()
+                : causes;
     }
 
     /** Whether a PUT without a resource version replaces the object unconditionally. */

@@ -82,6 +82,14 @@ public final class Verbs {
         identities.derivesUids = derive;
     }
 
+    public void validateIngresses() {
+        writes.strategies.validatesIngresses = true;
+    }
+
+    public boolean validates(ServedKind kind) {
+        return writes.strategies.validates(kind);
+    }
+
     public Reads reads() {
         return reads;
     }

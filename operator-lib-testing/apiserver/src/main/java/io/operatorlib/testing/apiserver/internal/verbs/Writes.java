@@ -28,7 +28,7 @@ final class Writes {
     private final Store store;
     private final Reads reads;
     private final Identities identities;
-    private final Strategies strategies;
+    final Strategies strategies;
     private final Ownership ownership;
     private final ChangeListener listener;
     private final Admission admission;
@@ -112,7 +112,10 @@ final class Writes {
     private void admit(ServedKind kind, JsonObject object) {
         strategies.admitNamespace(kind, object);
         guard.accept(object, new JsonObject());
-        refuse(kind, object, kind.rules().create(object));
+        refuse(
+                kind,
+                object,
+                strategies.addOptionalCauses(kind, object, kind.rules().create(object)));
     }
 
     static void refuse(ServedKind kind, JsonObject object, List<Cause> causes) {
@@ -175,7 +178,7 @@ final class Writes {
             case "status" -> kind.rules().updateStatus(next, before);
             // a binding may change fields that an update may not
             case "binding" -> List.of();
-            default -> kind.rules().update(next, before);
+            default -> strategies.addOptionalCauses(kind, next, kind.rules().update(next, before));
         };
         refuse(kind, before, causes);
         if (kind.resource().equals("persistentvolumeclaims")) {

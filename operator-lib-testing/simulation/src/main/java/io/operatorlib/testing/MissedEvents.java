@@ -58,6 +58,11 @@ public final class MissedEvents {
                 .enumerate("events", WAYS.size(), faultFree -> points(faultFree, event -> WAYS));
     }
 
+    static FaultReport spread(String name, int most, Scenario scenario) {
+        return new InjectionRuns(name, 1, 1, scenario, Sim::sharing, Sim::injected)
+                .enumerate("events", WAYS.size(), most, faultFree -> points(faultFree, any -> WAYS));
+    }
+
     private static InjectionRuns.Moments points(Sim faultFree, IntFunction<List<BlindSpot.Way>> ways) {
         var points = new ArrayList<InjectionPoint>();
         List<String> events = faultFree.watchEvents.untilEnd();

@@ -81,6 +81,11 @@ public final class SimInternals {
             return external(cluster.sim).followsCalls();
         }
 
+        /** Like {@link MissedEvents#of(String, long, Scenario)}, with at most that many faults. */
+        public static FaultReport sampleMissedEvents(String name, int most, Scenario scenario) {
+            return MissedEvents.spread(name, most, scenario);
+        }
+
         /** The stages of the run. */
         public static Stages stages(Sim sim) {
             return sim.kernel.stages();

@@ -24,12 +24,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.immutables.value.Value;
@@ -98,9 +100,10 @@ public final class Chaos {
             return Duration.ofMinutes(30);
         }
 
-        @Value.Default
+        abstract OptionalInt chosenEvery();
+
         int every() {
-            return 1;
+            return chosenEvery().orElse(1);
         }
 
         @Value.Default
@@ -154,7 +157,12 @@ public final class Chaos {
 
     /** Makes the systematic checks use every n-th write, event or combination of edits only, for runs that take long. */
     public Chaos every(int moments) {
-        return new Chaos(settings.withEvery(moments));
+        return new Chaos(settings.withChosenEvery(moments));
+    }
+
+    /** Whether {@link #every} or a system property selects the systematic runs. */
+    boolean hasChosenRuns() {
+        return settings.chosenEvery().isPresent() || InjectionRuns.isSelectedByProperty();
     }
 
     /** Makes {@link #play(ChaosScenario)} compare each final state with a {@linkplain #freshStarts fresh start}, too. */
@@ -218,6 +226,10 @@ public final class Chaos {
         return (HarmTable) missedEvents(workload.scenario());
     }
 
+    FaultReport sampleMissedEvents(ChaosScenario<?> scenario, int most) {
+        return addLimits(scenario, SimInternals.Unstable.sampleMissedEvents(scenario.name(), most, edits(scenario)));
+    }
+
     private static FaultReport addLimits(ChaosScenario<?> scenario, FaultReport report) {
         SimInternals.Unstable.findings(report).setNotChecked(Check.notChecked(scenario));
         return report;
@@ -257,12 +269,12 @@ public final class Chaos {
      * @throws ChaosFailure if a run failed
      */
     public ChaosReport overtakingEdits(ChaosScenario<?> scenario) {
-        return playOvertakingEdits(scenario).report();
+        return playOvertakingEdits(scenario, all -> all).report();
     }
 
-    CheckResult playOvertakingEdits(ChaosScenario<?> scenario) {
+    CheckResult playOvertakingEdits(ChaosScenario<?> scenario, UnaryOperator<List<Schedule>> select) {
         var check = new Check<>(scenario + OVERTAKING_EDITS, scenario, List.of(Timing.SETTLED));
-        return playEach(check, () -> EditSchedules.overtaking(scenario));
+        return playEach(check, () -> select.apply(EditSchedules.overtaking(scenario)));
     }
 
     /**

@@ -477,6 +477,14 @@ public final class ChaosScenario<W> {
         return world;
     }
 
+    /** This scenario with something to do before its fixture is built. */
+    ChaosScenario<W> beforeFixture(Consumer<Sim> action) {
+        return new ChaosScenario<>(parts.withFixture(sim -> {
+            action.accept(sim);
+            return parts.fixture().apply(sim);
+        }));
+    }
+
     /** This scenario with something more to do as soon as its fixture is built. */
     ChaosScenario<W> afterFixture(BiConsumer<Sim, SimCluster> action) {
         return new ChaosScenario<>(parts.withFixture(sim -> {

@@ -4,6 +4,8 @@ import com.google.common.base.Suppliers;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.internal.InjectionRuns;
+import io.operatorlib.testing.internal.ReplayCommand;
 import io.operatorlib.testing.internal.checks.ExternalDrift;
 import io.operatorlib.testing.internal.checks.ExternalNames;
 import io.operatorlib.testing.internal.checks.Outages;
@@ -14,9 +16,11 @@ import io.operatorlib.testing.internal.checks.Wiring;
 import io.operatorlib.testing.internal.neighbours.Deletions;
 import io.operatorlib.testing.internal.rules.Edits;
 import io.operatorlib.testing.internal.rules.Judge;
+import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import io.operatorlib.testing.internal.users.ChangedVariables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,6 +34,12 @@ final class CheckSuite<W> {
     private static final String NO_FRESH_START =
             "the setup or an edit needs the operator, or the fixture creates the resources";
 
+    /** The faults in the default sample: 15 of each of the four ways to miss an event. */
+    private static final int MISSED_EVENTS = 60;
+
+    /** The runs in the default sample, unless there are more pairs of edits: one for each pair of five edits. */
+    private static final int OVERTAKING_RUNS = 20;
+
     /** A check for this scenario. */
     sealed interface Prepared {}
 
@@ -40,12 +50,15 @@ final class CheckSuite<W> {
 
     private final ChaosScenario<W> plain;
     private final Chaos chaos;
+    private final boolean strict;
     private final WholeLife<W> life;
     private final ChaosScenario<W> scenario;
     private final Supplier<Edits> judgedEdits;
 
-    CheckSuite(ChaosScenario<W> given, Chaos settings) {
-        this.plain = given.afterFixture((sim, cluster) -> {
+    /** @param strict whether the checks have what {@link Checks#V0_5} adds to them */
+    CheckSuite(ChaosScenario<W> given, Chaos settings, boolean strict) {
+        this.strict = strict;
+        this.plain = (strict ? makeStrict(given) : given).afterFixture((sim, cluster) -> {
             cluster.collectGarbage();
             SimInternals.Unstable.external(sim).followCalls();
         });
@@ -54,6 +67,17 @@ final class CheckSuite<W> {
                 plain, chaos.trials(plain, TrialSet.ofUndisturbedRun()).survey());
         this.scenario = life.scenario();
         this.judgedEdits = Suppliers.memoize(() -> new Edits(life.survey()));
+    }
+
+    /** {@code SimulatedWorkloads} in a fixture runs DaemonSets only if it knows that the run belongs to the checks. */
+    private static <W> ChaosScenario<W> makeStrict(ChaosScenario<W> given) {
+        return given.beforeFixture(sim -> SimInternals.Unstable.external(sim).followCalls())
+                .afterFixture((sim, cluster) -> cluster.server().validateIngresses());
+    }
+
+    /** The built-in resources that the operator writes, and of which the API server validates only the metadata. */
+    List<String> listUnvalidated() {
+        return life.survey().unvalidated();
     }
 
     Prepared prepare(RuleName rule) {
@@ -107,7 +131,7 @@ final class CheckSuite<W> {
                                 ? report(() -> chaos.playFreshStarts(scenario))
                                 : new Omitted(NO_FRESH_START);
             case EDITED_REFERENCES -> prepareReferenceEdits();
-            case EARLY_DELETIONS -> prepareTrials(name, Deletions::early, "no resource has a finalizer");
+            case EARLY_DELETIONS -> prepareTrials(name, this::deriveEarlyDeletions, "no resource has a finalizer");
             case USER_ACTIONS ->
                 report(() -> chaos.trials(
                                 scenario,
@@ -115,10 +139,7 @@ final class CheckSuite<W> {
                                         .plus(UserAction.VARIABLE_CHANGED, ChangedVariables::ofReferences))
                         .play());
             case OUTAGES ->
-                prepareTrials(
-                        name,
-                        survey -> Outages.trials(survey, life.deletion().countExternalWrites()),
-                        "the operator makes no external call through SimPorts");
+                prepareTrials(name, this::deriveOutages, "the operator makes no external call through SimPorts");
             case NEIGHBOURS ->
                 report(() -> chaos.trials(
                                 scenario,
@@ -127,11 +148,45 @@ final class CheckSuite<W> {
                                         .plus(Neighbour.SECOND_RESOURCE, ExternalNames::prefixes))
                         .play());
             case CRASH_POINTS -> new Applies(() -> summarize(chaos.crashPoints(scenario)));
-            case MISSED_EVENTS -> new Applies(() -> summarize(chaos.missedEvents(scenario)));
-            case OVERTAKING_EDITS ->
-                edits < 2 ? new Omitted("it needs two edits") : report(() -> chaos.playOvertakingEdits(scenario));
+            case MISSED_EVENTS -> prepareMissedEvents();
+            case OVERTAKING_EDITS -> edits < 2 ? new Omitted("it needs two edits") : prepareOvertakingEdits();
             case RANDOM_FAULTS -> report(() -> chaos.playRandomFaults(scenario));
         };
+    }
+
+    private List<Trial> deriveEarlyDeletions(Survey survey) {
+        var trials = new ArrayList<>(Deletions.early(survey));
+        if (strict && survey.hasCleanup()) {
+            trials.addAll(life.deletion().findFullest().trials(survey));
+        }
+        return trials;
+    }
+
+    private List<Trial> deriveOutages(Survey survey) {
+        Dependencies needs = survey.dependencies();
+        return Outages.trials(
+                survey, life.deletion().countExternalWrites(), strict ? needs.asksExternal() : needs.readsExternal());
+    }
+
+    private boolean isSampled() {
+        return strict && !chaos.hasChosenRuns();
+    }
+
+    private Prepared prepareMissedEvents() {
+        return isSampled()
+                ? markSample(new Applies(() -> summarize(chaos.sampleMissedEvents(scenario, MISSED_EVENTS))))
+                : new Applies(() -> summarize(chaos.missedEvents(scenario)));
+    }
+
+    private Prepared prepareOvertakingEdits() {
+        return isSampled()
+                ? markSample(report(() -> chaos.playOvertakingEdits(
+                        scenario, all -> EditSchedules.sample(scenario, all, OVERTAKING_RUNS))))
+                : report(() -> chaos.playOvertakingEdits(scenario, all -> all));
+    }
+
+    private static Prepared markSample(Prepared check) {
+        return addRemark(check, "; a sample, for all runs: " + ReplayCommand.with("-D" + InjectionRuns.EVERY + "=1"));
     }
 
     private Prepared prepareConversions() {

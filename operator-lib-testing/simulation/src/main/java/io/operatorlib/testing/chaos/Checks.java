@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A named set of checks, which tests the whole life of a scenario's resources in a simulation. Each check is a JUnit test,
@@ -33,12 +35,21 @@ public final class Checks {
     public static final Checks V0_4 = new Checks(/* strict= */ false);
 
     /**
-     * The checks of {@link #V0_4}, and rules that judge a single run by what Kubernetes would do with its objects.
+     * The checks of {@link #V0_4}, and rules that judge a single run by what Kubernetes would do with its objects. The API server
+     * also validates Ingresses, and faults hit more deletions and commands.
+     *
+     * <p>{@code missedEvents} and {@code overtakingEdits} take a sample, unless {@link Chaos#every} or {@code
+     * -Doperatorlib.sim.every} selects their runs.
      */
     public static final Checks V0_5 = new Checks(/* strict= */ true);
 
     /** As many random runs as a {@link ChaosTest} has. */
     private static final int SEEDS = 20;
+
+    /** Each random run simulates half an hour, and needs runs without faults for its own order of edits. */
+    private static final int SAMPLED_SEEDS = 5;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Checks.class);
 
     /** Whether the set has what {@link #V0_5} adds. */
     private final boolean strict;
@@ -53,13 +64,15 @@ public final class Checks {
      * @throws ChaosFailure if the scenario fails without any fault
      */
     public Stream<DynamicTest> tests(ChaosScenario<?> scenario) {
-        return tests(scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, SEEDS)));
+        return tests(scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, strict ? SAMPLED_SEEDS : SEEDS)));
     }
 
     /** The same with other settings, such as {@code Chaos.of(5).every(4)} for five random runs and a quarter of the others. */
     public Stream<DynamicTest> tests(ChaosScenario<?> scenario, Chaos settings) {
         String testClass = ReplayCommand.findTestClass();
-        var suite = new CheckSuite<>(scenario, settings);
+        var suite = new CheckSuite<>(scenario, settings, strict);
+        suite.listUnvalidated()
+                .forEach(resource -> LOG.info("not validated scenario={} resource={}", scenario, resource));
         Optional<RuleName> replayedRule = RuleName.findReplayed(scenario.name());
         Optional<CheckName> replayedCheck = CheckName.findReplayed(scenario.name());
         var prepared = new LinkedHashMap<Enum<?>, CheckSuite.Prepared>();

@@ -4,6 +4,8 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.internal.MutedLogs;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -65,6 +67,27 @@ final class EditSchedules {
             others.forEach(second -> schedules.add(unseen.with(edit(EDIT_AT, second))));
         }
         return schedules;
+    }
+
+    /** About that many of the {@link #overtaking} schedules, with each ordered pair of edits at least once. Pairs differ in their moments. */
+    static List<Schedule> sample(ChaosScenario<?> scenario, List<Schedule> all, int wanted) {
+        var byPair = new LinkedHashMap<List<String>, List<Schedule>>();
+        for (Schedule schedule : all) {
+            List<String> edits = schedule.only(scenario.editNames()).steps().stream()
+                    .map(Schedule.Step::name)
+                    .toList();
+            if (edits.size() == 2) {
+                byPair.computeIfAbsent(edits, any -> new ArrayList<>()).add(schedule);
+            }
+        }
+        var sample = new LinkedHashSet<Schedule>();
+        List<List<Schedule>> pairs = List.copyOf(byPair.values());
+        int size = Math.max(wanted, pairs.size());
+        for (int i = 0; i < size; i++) {
+            List<Schedule> ofPair = pairs.get(i % pairs.size());
+            sample.add(ofPair.get(i * (ofPair.size() - 1) / (size - 1)));
+        }
+        return List.copyOf(sample);
     }
 
     /** The time of the schedule's edit, and the times right after the operator's effects from then on. */

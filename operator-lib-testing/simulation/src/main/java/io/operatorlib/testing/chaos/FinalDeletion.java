@@ -8,6 +8,7 @@ import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.checks.ExternalView;
+import io.operatorlib.testing.internal.checks.FullestDeletion;
 import io.operatorlib.testing.internal.state.ObjectId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The deletion of a scenario's resources at the end of a run with faults. Safe for use by several threads.
@@ -30,7 +32,12 @@ import java.util.function.Supplier;
  */
 final class FinalDeletion<W> {
     /** @param removed the reads that give their first answer again after the deletion, and the single values that it removes */
-    private record Usual(List<ObjectId> objects, List<String> unmet, Set<String> removed, int externalWrites) {}
+    private record Usual(
+            List<ObjectId> objects,
+            List<String> unmet,
+            Set<String> removed,
+            int externalWrites,
+            FullestDeletion cleanup) {}
 
     private final ChaosScenario<W> scenario;
     private final List<String> resources;
@@ -45,6 +52,18 @@ final class FinalDeletion<W> {
     /** The number of external writes from the setup to the end of the deletion. */
     int countExternalWrites() {
         return findUsual(scenario.editNames()).externalWrites();
+    }
+
+    /** The deletion that removes the most external things, or else makes the most external writes. Of equal ones, the latest. */
+    FullestDeletion findFullest() {
+        List<String> edits = scenario.editNames();
+        return IntStream.rangeClosed(0, edits.size())
+                .mapToObj(count -> findUsual(edits.subList(0, count)))
+                .max(Comparator.comparingInt((Usual one) -> one.removed().size())
+                        .thenComparingInt(one -> one.cleanup().externalWrites())
+                        .thenComparingInt(one -> one.cleanup().edits()))
+                .orElseThrow()
+                .cleanup();
     }
 
     /** Sends the requests, and does not wait. */
@@ -162,8 +181,12 @@ final class FinalDeletion<W> {
         ExternalSystems external = SimInternals.Unstable.external(sim);
         Map<String, ExternalSystems.Answers> before = external.readAgain();
         ExternalView values = readExternal(sim);
+        int writes = external.writes();
+        int effects = sim.effects().size();
         begin(sim, world);
         sim.pass(scenario.convergence());
+        var cleanup = new FullestDeletion(
+                edits.size(), external.writes() - writes, sim.effects().size() - effects);
         var removed = new HashSet<String>();
         external.readAgain().forEach((read, answers) -> {
             if (!answers.differ() && before.getOrDefault(read, answers).differ()) {
@@ -173,6 +196,6 @@ final class FinalDeletion<W> {
         ExternalView left = readExternal(sim);
         left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.toString())));
         left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.toString())));
-        return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes());
+        return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes(), cleanup);
     }
 }

@@ -71,6 +71,7 @@ public final class ExternalSystems {
     private long readsFailUntil;
     private long writesFailUntil;
     private boolean refused;
+    private boolean asked;
 
     ExternalSystems(LongSupplier nanos) {
         this.nanos = nanos;
@@ -173,6 +174,11 @@ public final class ExternalSystems {
         return !reads.isEmpty();
     }
 
+    /** Whether the operator has attempted a read. Unlike for {@link #hasReads}, the command of a poll counts. */
+    public boolean wasAsked() {
+        return asked;
+    }
+
     /** The number of writes that the operator has attempted. */
     public int writes() {
         return writes;
@@ -233,6 +239,7 @@ public final class ExternalSystems {
 
     /** Whether a read of the operator fails now. */
     public boolean refusesRead() {
+        asked = true;
         if (failsAtNextRead) {
             failsAtNextRead = false;
             failAll();

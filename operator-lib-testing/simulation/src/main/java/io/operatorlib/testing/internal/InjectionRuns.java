@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +113,11 @@ public final class InjectionRuns {
      * @param of finds the points in the run without faults
      */
     public FaultReport enumerate(String what, int ways, Function<Sim, Moments> of) {
+        return enumerate(what, ways, Integer.MAX_VALUE, of);
+    }
+
+    /** The same for at most that many points, which are spread over the run and take the ways in turn. */
+    public FaultReport enumerate(String what, int ways, int most, Function<Sim, Moments> of) {
         long begin = System.nanoTime();
         var moments = faultFree(of);
         var points = new ArrayList<>(moments.points());
@@ -121,6 +127,12 @@ public final class InjectionRuns {
                         wanted -> points.removeIf(point -> !selects(wanted, point)),
                         () -> points.removeIf(point ->
                                 (point.number() - moments.before() - 1) % Integer.getInteger(EVERY, every) != 0));
+        if (points.size() > most) {
+            int count = points.size() / ways;
+            points.retainAll(IntStream.range(0, most)
+                    .mapToObj(i -> points.get(i * count / most * ways + i % ways))
+                    .toList());
+        }
         var failures = playAlone(sharesRuns() ? playShared(points) : points, moments.all());
         return FaultReports.of(
                 name,

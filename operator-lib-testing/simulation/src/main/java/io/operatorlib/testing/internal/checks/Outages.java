@@ -25,13 +25,13 @@ public final class Outages {
 
     private Outages() {}
 
-    /** An outage from each of that many external writes on, and two from the setup, each edit and the deletion on. One more hits a poll at rest. */
-    public static List<Trial> trials(Survey survey, int writes) {
+    /** An outage from each of that many external writes on. If the operator reads, two from the setup, each edit and the deletion on. One more hits a poll at rest. */
+    public static List<Trial> trials(Survey survey, int writes, boolean reads) {
         var trials = new ArrayList<Trial>();
         var steps = new ArrayList<>(List.of("the setup"));
         survey.phases().stream().skip(1).forEach(phase -> steps.add("the edit \"" + phase.lastEdit() + "\""));
         steps.add("the deletion");
-        for (int i = 0; i < steps.size() && survey.dependencies().readsExternal(); i++) {
+        for (int i = 0; i < steps.size() && reads; i++) {
             int step = i;
             trials.add(new Trial(
                     "external calls fail" + MINUTES + steps.get(i),
@@ -44,7 +44,7 @@ public final class Outages {
                 .forEach(write -> trials.add(new Trial(
                         "external calls fail" + MINUTES + "external write " + write,
                         stage -> play(stage, 0, external -> external.failAllAt(write)))));
-        if (survey.dependencies().polls() && survey.dependencies().readsExternal()) {
+        if (survey.dependencies().polls() && reads) {
             trials.add(new Trial("external calls fail" + MINUTES + "a poll at rest", Outages::playAtRest));
         }
         return trials;

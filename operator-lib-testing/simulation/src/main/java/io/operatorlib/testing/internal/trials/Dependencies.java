@@ -16,6 +16,7 @@ import java.util.Set;
  * @param resourcePaths the API paths of the objects that it reconciles at any time
  * @param references the other objects of the setup that it gets, or whose kind it watches
  * @param readsExternal whether it reads an external system through {@code SimPorts}
+ * @param asksExternal the same, or by a command in a pod
  * @param polls whether it polls an external system
  * @param effectsOfSetup the number of its effects from the setup to the first edit
  */
@@ -23,6 +24,7 @@ public record Dependencies(
         List<String> resourcePaths,
         List<Reference> references,
         boolean readsExternal,
+        boolean asksExternal,
         boolean polls,
         int effectsOfSetup,
         List<Conversion<?, ?>> conversions) {
@@ -83,6 +85,7 @@ public record Dependencies(
                     resources.stream().map(stage.api::path).toList(),
                     references,
                     stage.external().hasReads(),
+                    stage.external().wasAsked(),
                     !stage.external().polled().isEmpty(),
                     effectsOfSetup,
                     SimInternals.Unstable.conversions(stage.cluster));

@@ -2,6 +2,8 @@ package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.ApiServerInternals;
+import io.operatorlib.testing.apiserver.ServedKind;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param resourceKinds the resources of all objects that it reconciles at any time
  * @param children what it has made by the end of the setup
  * @param writes the kinds of its writes of other objects than its resources, in the order of their first occurrence
+ * @param unvalidated the built-in resources of those writes, of which the API server validates only the metadata
  * @param watched the resources that it lists or watches
  * @param runsPods whether any pod or pod template that runs without end was created
  * @param replicas how many of its processes run
@@ -28,6 +31,7 @@ public record Survey(
         Set<String> resourceKinds,
         List<ObjectKey> children,
         List<Write> writes,
+        List<String> unvalidated,
         Set<String> watched,
         boolean runsPods,
         int replicas,
@@ -83,6 +87,7 @@ public record Survey(
                 kinds,
                 children,
                 List.copyOf(writes),
+                listUnvalidated(stage, writes),
                 watched,
                 runsPods.get(),
                 stage.sim.operators().size(),
@@ -90,6 +95,15 @@ public record Survey(
                 dependencies.finish(watched));
         stage.scenario.finish();
         return survey;
+    }
+
+    private static List<String> listUnvalidated(Stage stage, Set<Write> writes) {
+        return writes.stream()
+                .flatMap(write -> stage.api.kind(write.resource()).stream())
+                .filter(kind -> !ApiServerInternals.validates(stage.cluster.server(), kind))
+                .map(ServedKind::resource)
+                .distinct()
+                .toList();
     }
 
     /** Whether a resource has a finalizer at some time. */

@@ -1,8 +1,8 @@
+// region exec-model
 package com.example.setting;
 
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.CommandResult;
-// region exec-model
 import io.operatorlib.PodCommand;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;

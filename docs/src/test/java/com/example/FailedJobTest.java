@@ -45,7 +45,7 @@ class FailedJobTest {
         var first = PlannedSteps.of(reconcile(shop(image).build()));
         V1Job job = first.objects(V1Job.class).get(0);
         job.getMetadata().uid("1");
-        var failed = new V1JobCondition().type("Failed").status("True");
+        var failed = new V1JobCondition().type("Failed").status("True").reason("BackoffLimitExceeded");
         return job.status(new V1JobStatus().addConditionsItem(failed));
     }
 

@@ -169,6 +169,11 @@ public final class Rules {
         return isAtLeast(Defaults.V0_4);
     }
 
+    /** Whether the warning of a failed poll has the exception's text. Otherwise only the reconciler shows it, since it may have a password. */
+    public boolean warnsWithTextOfPoll() {
+        return isAtLeast(Defaults.V0_4);
+    }
+
     /** Whether a dry run lists the held resources even if it has no write to show. Otherwise it has its fixed text for that case. */
     public boolean alwaysListsHolds() {
         return isAtLeast(Defaults.V0_4);

@@ -60,7 +60,8 @@ final class ControllerState<S, T> {
                 new PollMonitor(
                         controller,
                         context.meters,
-                        context.settings.has(kind, EngineSettings.Flag.EXPECTS_FAILED_POLLS)),
+                        context.settings.has(kind, EngineSettings.Flag.EXPECTS_FAILED_POLLS),
+                        context.settings.rules()),
                 Optional.of(context.settings.of(kind).backoff()).filter(any -> context.settings.requiresPolls(kind)));
         observer.followReads(poller::inputChanged);
         this.pendingWrites = new PendingWrites(context.caches);

@@ -6,6 +6,10 @@ import static io.operatorlib.enginetests.rules.Apps.job;
 import static io.operatorlib.enginetests.rules.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -20,12 +24,15 @@ import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.internal.engine.polls.PollMonitor;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** An external system that is polled once an hour, and does not always answer. */
 class FailedPollTest {
@@ -71,6 +78,34 @@ class FailedPollTest {
 
         assertThat(apps.calls).endsWith(likeAStep ? "large" : "small");
         assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_2, DEBUG", "V0_3, DEBUG", "V0_4, WARN"})
+    void theTextOfAFailureIsAWarningOnlyWithTheRulesThatAlsoShowItInTheStatus(Defaults defaults, String level) {
+        var logger = (Logger) LoggerFactory.getLogger(PollMonitor.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.DEBUG);
+        try {
+            var leaking = Controller.of(APP).polls(Remote.class, Duration.ofHours(1), seen -> {
+                throw new SQLException("no connection to ?password=test-only");
+            });
+            apps.start(defaults, leaking.reconcile(seen -> plan()));
+            apps.declare("leaking", "");
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(null);
+        }
+
+        var lines = assertThat(log.list)
+                .filteredOn(line -> line.getFormattedMessage().contains("/leaking"));
+        lines.filteredOn(line -> line.getThrowableProxy() != null
+                        || line.getFormattedMessage().contains("test-only"))
+                .map(line -> line.getLevel().toString())
+                .containsExactly(level);
+        lines.filteredOn(line -> line.getLevel().equals(Level.WARN)).hasSize(1);
     }
 
     @Test

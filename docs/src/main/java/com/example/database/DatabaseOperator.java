@@ -47,9 +47,10 @@ final class DatabaseOperator {
     /** The server chooses the OID. */
     record Catalog(String owner, boolean open, long oid) {}
 
-    static final ExternalKind<Role> ROLE = ExternalKind.of("role", Role.class);
-    static final ExternalKind<Catalog> CATALOG =
-            ExternalKind.of("database", Catalog.class).comparing(each -> List.of(each.owner(), each.open()));
+    static final ExternalKind<Role> ROLE = ExternalKind.of("role", Role.class).continuesAfterRefusedDeletion();
+    static final ExternalKind<Catalog> CATALOG = ExternalKind.of("database", Catalog.class)
+            .comparing(each -> List.of(each.owner(), each.open()))
+            .holdsData();
     // endregion
 
     static final Kind<DatabaseSpec, DatabaseStatus> DATABASE =

@@ -116,6 +116,7 @@ class DatabaseOperatorIT {
         givesARestoredResourceItsOwnDatabase();
         carriesOutAnEditAfterARestartOfTheServer();
         leavesATakenNameAlone();
+        asksBeforeItReplacesADroppedDatabase();
 
         List.of("one", "two")
                 .forEach(name -> client.delete(NAMESPACES, new ResourceKey("", name), DeleteOptions.DEFAULT));
@@ -171,6 +172,22 @@ class DatabaseOperatorIT {
                 .contains("Perform the creation of the role west: ERROR: role \\\"west\\\" already exists"));
         assertThat(postgres.ask("postgres", "west", "theirs", "SELECT 1")).containsExactly("1");
         assertThat(logIn("one", ODD_USER, "TABLE orders")).containsExactly("tea");
+    }
+
+    private void asksBeforeItReplacesADroppedDatabase() throws Exception {
+        postgres.ask("DROP DATABASE two_shop WITH (FORCE)");
+        running.trigger(DATABASE, new ResourceKey("two", "shop"));
+        await(() -> assertThat(get("two").toString()).contains("ObjectLost"));
+        assertThat(postgres.ask("SELECT datname FROM pg_database")).doesNotContain("two_shop");
+
+        String record = get("two").toString().replaceFirst(".*remove the annotation (\\S+) from.*", "$1");
+        client.mergePatch(
+                DATABASES,
+                new ResourceKey("two", "shop"),
+                Json.parse("{\"metadata\": {\"annotations\": {\"" + record + "\": null}}}"),
+                "user");
+        awaitReady("two");
+        assertThat(logIn("two", "two_shop_user", "SELECT current_database()")).containsExactly("two_shop");
     }
 
     private void createNamespace(String name) {

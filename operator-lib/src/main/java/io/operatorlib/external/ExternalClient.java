@@ -19,14 +19,15 @@ public interface ExternalClient<D> {
 
     /**
      * Creates an object for {@link ExternalCall#owner()}. Store the owner in the same request, as a tag or as a prefix of the name;
-     * otherwise a crash leaves an object that nobody finds. If the name is taken, throw, and leave the existing object alone.
+     * otherwise a crash leaves an object that nobody finds. If the name is taken, throw, and leave the existing object alone, unless
+     * the user has asked to take it over.
      */
     void create(ExternalCall call, String name, D wanted) throws Exception;
 
     /** Changes a listed object. Throw if the system cannot make that change. */
     void update(ExternalCall call, String name, D wanted) throws Exception;
 
-    /** Deletes a listed object, which may be gone by now. */
+    /** Deletes a listed object, which may be gone by now. The call is repeated for as long as listings show the object. */
     void delete(ExternalCall call, String name) throws Exception;
 
     /** Gives a listed object {@link ExternalCall#password()}. Only {@link io.operatorlib.Plan#applyWithPassword} needs this call. */

@@ -3,7 +3,8 @@ package io.operatorlib.external;
 import io.operatorlib.Controller;
 import io.operatorlib.internal.InternalApi;
 import io.operatorlib.internal.engine.systems.DeclaredSystems;
-import java.util.Objects;
+import io.operatorlib.internal.engine.systems.Difference;
+import java.util.Optional;
 
 /**
  * What the engine needs of the types in this package. It is not meant for users.
@@ -19,8 +20,18 @@ public final class ExternalInternals {
         return DeclaredSystems.add(controller, system.settings());
     }
 
-    /** Tells whether a listed value needs no update. */
-    public static <D> boolean matches(ExternalKind<D> kind, D found, D wanted) {
-        return Objects.equals(kind.compared().apply(found), kind.compared().apply(wanted));
+    /** Empty if a listed value is as wanted. */
+    public static <D> Optional<Difference> compare(ExternalKind<D> kind, D found, D wanted) {
+        return kind.compare(found, wanted);
+    }
+
+    /** See {@link ExternalKind#holdsData}. */
+    public static boolean holdsData(ExternalKind<?> kind) {
+        return kind.hasData();
+    }
+
+    /** See {@link ExternalKind#continuesAfterRefusedDeletion}. */
+    public static boolean continuesAfterRefusal(ExternalKind<?> kind) {
+        return kind.continuesAfterRefusal();
     }
 }

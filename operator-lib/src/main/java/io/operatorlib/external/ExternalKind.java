@@ -1,9 +1,11 @@
 package io.operatorlib.external;
 
 import io.operatorlib.Observed;
+import io.operatorlib.internal.engine.systems.Difference;
 import io.operatorlib.internal.engine.systems.Listing;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -15,17 +17,27 @@ import java.util.function.Function;
  * static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
  * }</pre>
  *
- * @param <D> describes an object; usually a record. It appears in conditions, so it must hold no password
+ * @param <D> describes an object; usually a record. It appears in conditions, unless the kind has {@link #comparing} or
+ *     {@link #comparedBy}. So it must otherwise hold no password
  */
 public final class ExternalKind<D> {
     private final String name;
     private final Class<D> type;
-    private final Function<D, ?> compared;
+    private final BiFunction<D, D, Optional<Difference>> comparison;
+    private final boolean holdsData;
+    private final boolean continuesAfterRefusal;
 
-    private ExternalKind(String name, Class<D> type, Function<D, ?> compared) {
+    private ExternalKind(
+            String name,
+            Class<D> type,
+            BiFunction<D, D, Optional<Difference>> comparison,
+            boolean holdsData,
+            boolean continuesAfterRefusal) {
         this.name = name;
         this.type = type;
-        this.compared = compared;
+        this.comparison = comparison;
+        this.holdsData = holdsData;
+        this.continuesAfterRefusal = continuesAfterRefusal;
     }
 
     /**
@@ -39,18 +51,89 @@ public final class ExternalKind<D> {
             throw new IllegalArgumentException(
                     "the kind of " + type.getSimpleName() + " needs a name, such as \"queue\"");
         }
-        return new ExternalKind<>(name, type, value -> value);
+        return new ExternalKind<>(
+                name, type, ExternalKind::compareWhole, /* holdsData= */ false, /* continuesAfterRefusal= */ false);
+    }
+
+    private static <D> Optional<Difference> compareWhole(D found, D wanted) {
+        return found.equals(wanted) ? Optional.empty() : requireUpdate("has changed from " + found + " to " + wanted);
+    }
+
+    private static Optional<Difference> requireUpdate(String awaited) {
+        return Optional.of(new Difference(/* waits= */ false, awaited));
     }
 
     /**
-     * Compares only a part of each value. Leave out what the system chooses, such as an ID.
+     * Compares only a part of each value. Leave out what the system chooses, such as an ID. If objects take time to become usable, or
+     * get defaults, use {@link #comparedBy} instead.
      *
      * <pre>{@code
      * ExternalKind.of("queue", Queue.class).comparing(Queue::partitions)
      * }</pre>
      */
     public ExternalKind<D> comparing(Function<D, ?> part) {
-        return new ExternalKind<>(name, type, Objects.requireNonNull(part));
+        Objects.requireNonNull(part);
+        return withComparison((found, wanted) -> Objects.equals(part.apply(found), part.apply(wanted))
+                ? Optional.empty()
+                : requireUpdate("shows its update"));
+    }
+
+    /**
+     * Lets a pure function decide what a listed object needs. It gets the found value first, and then the wanted one. It replaces an earlier
+     * {@link #comparing}.
+     *
+     * <pre>{@code
+     * ExternalKind.of("cache", Cache.class).comparedBy((found, wanted) -> Comparison.asWanted()
+     *         .waitIf(BUSY.contains(found.state()), found.state())
+     *         .updateIf(found.nodes() != wanted.nodes(), "number of nodes")
+     *         .updateIf(wanted.window() != null && !wanted.window().equals(found.window()), "window")
+     *         .waitIf(!found.state().equals("available"), found.state()))
+     * }</pre>
+     */
+    public ExternalKind<D> comparedBy(BiFunction<D, D, Comparison> function) {
+        Objects.requireNonNull(function);
+        return withComparison((found, wanted) -> {
+            Comparison answer = Objects.requireNonNull(
+                    function.apply(found, wanted), () -> "comparedBy of the kind " + name + " has returned null");
+            return switch (answer.need()) {
+                case NOTHING -> Optional.empty();
+                case WAIT -> Optional.of(new Difference(/* waits= */ true, "is usable: " + answer.text()));
+                case UPDATE -> requireUpdate("shows its update: " + answer.text());
+            };
+        });
+    }
+
+    private ExternalKind<D> withComparison(BiFunction<D, D, Optional<Difference>> next) {
+        return new ExternalKind<>(name, type, next, holdsData, continuesAfterRefusal);
+    }
+
+    /**
+     * Declares that an empty object cannot replace a lost one, as for a database. The resource then remembers each object that it applies,
+     * and a user has to decide on two writes:
+     *
+     * <ul>
+     *   <li>An object that was usable and is now missing is not created again. The step fails with the reason {@code ObjectLost}.
+     *   <li>An object that the resource has never applied is not pruned, because the resource may come from an older backup. The step
+     *       fails with {@code ObjectUnknown}.
+     * </ul>
+     *
+     * <p>The deletion of the resource still deletes all its objects, unless {@link ExternalSystem#keptIf} keeps them. The records contain a
+     * hash of the kind's name, so keep that name in later releases.
+     */
+    public ExternalKind<D> holdsData() {
+        return new ExternalKind<>(name, type, comparison, /* holdsData= */ true, continuesAfterRefusal);
+    }
+
+    /**
+     * Tries the other deletions of this kind after the client has failed to delete an object, when the kind is pruned and in the cleanup.
+     * Use it if the system refuses to delete one object before another, such as a primary before its replica. Do not use it if the deletion
+     * of one object also removes another that the system protects.
+     *
+     * <p>The failure is still reported and retried. A {@link RetryAfterException}, the deadline, an edit and the end of the leadership stop
+     * all deletions.
+     */
+    public ExternalKind<D> continuesAfterRefusedDeletion() {
+        return new ExternalKind<>(name, type, comparison, holdsData, /* continuesAfterRefusal= */ true);
     }
 
     /**
@@ -68,8 +151,16 @@ public final class ExternalKind<D> {
         return type;
     }
 
-    Function<D, ?> compared() {
-        return compared;
+    Optional<Difference> compare(D found, D wanted) {
+        return comparison.apply(found, wanted);
+    }
+
+    boolean hasData() {
+        return holdsData;
+    }
+
+    boolean continuesAfterRefusal() {
+        return continuesAfterRefusal;
     }
 
     /** The name of the kind. */

@@ -67,6 +67,21 @@ public final class ExternalSystem<S, T> {
     }
 
     /**
+     * Declares which server has the objects of a resource, so that one sick server does not hold up the resources of the others. A server
+     * gets at most half of the controller's concurrent polls, and half of its workers for writes; one worker cannot be shared. The
+     * {@linkplain #callsPerSecond rate limit} and the {@linkplain RetryAfterException pause} then hold for each server apart.
+     *
+     * <pre>{@code
+     * system.server(app -> app.meta().namespace() + "/" + app.spec().brokerSecret())
+     * }</pre>
+     *
+     * @param key a pure function that gives the same text for all resources of one server, in any namespace
+     */
+    public ExternalSystem<S, T> server(Function<Resource<S, T>, String> key) {
+        return new ExternalSystem<>(settings.withServer(key));
+    }
+
+    /**
      * Leaves the objects of these resources in the system when the resource is deleted. A later resource with the same owner key finds
      * them again. The predicate also ends a deletion that has begun.
      */
@@ -93,7 +108,7 @@ public final class ExternalSystem<S, T> {
     }
 
     /**
-     * Limits the calls of this process, for all resources and all systems of this name together. The interval grows if listings would
+     * Limits the calls of this process, for all resources and all systems of this name together, or for each {@link #server}. The interval grows if listings would
      * use more than half of them.
      */
     public ExternalSystem<S, T> callsPerSecond(double rate) {

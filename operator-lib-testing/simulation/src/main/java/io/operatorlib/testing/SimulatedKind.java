@@ -1,9 +1,11 @@
 package io.operatorlib.testing;
 
+import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
+import io.operatorlib.testing.internal.SlowObjects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -11,8 +13,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 
 /**
  * Puts an in-memory {@link ExternalClient} behind the simulated network. Each write is then a crash point and can lose its reply, and
@@ -31,26 +36,84 @@ public final class SimulatedKind<D> {
     private final ExternalKind<D> kind;
     private final ExternalClient<D> system;
     private final Duration delay;
+    private final Optional<Slowness<D>> slowness;
+    private final UnaryOperator<D> defaults;
     /** By owner, the listings from before the writes that do not show yet; the oldest first. */
     private final Map<String, Deque<Outdated<D>>> outdated = new HashMap<>();
 
     private record Outdated<D>(Map<String, D> objects, Duration until) {}
 
-    private SimulatedKind(Sim sim, ExternalKind<D> kind, ExternalClient<D> system, Duration delay) {
+    private record Slowness<D>(Duration time, UnaryOperator<D> shown) {}
+
+    private SimulatedKind(
+            Sim sim,
+            ExternalKind<D> kind,
+            ExternalClient<D> system,
+            Duration delay,
+            Optional<Slowness<D>> slowness,
+            UnaryOperator<D> defaults) {
         this.sim = sim;
         this.kind = kind;
         this.system = system;
         this.delay = delay;
+        this.slowness = slowness;
+        this.defaults = defaults;
     }
 
     /** @param system an {@link InMemoryObjects}, or an implementation of your own that neither waits nor does I/O */
     public static <D> SimulatedKind<D> of(Sim sim, ExternalKind<D> kind, ExternalClient<D> system) {
-        return new SimulatedKind<>(sim, kind, system, Duration.ZERO);
+        return new SimulatedKind<>(sim, kind, system, Duration.ZERO, Optional.empty(), UnaryOperator.identity());
     }
 
     /** The same kind, whose listings show each write only after this time. */
     public SimulatedKind<D> listingDelay(Duration time) {
-        return new SimulatedKind<>(sim, kind, system, time);
+        return new SimulatedKind<>(sim, kind, system, time, slowness, defaults);
+    }
+
+    /**
+     * The same kind, whose objects are busy for this time after each creation and each update. A busy object refuses updates and
+     * passwords. {@code Checks.V0_5} fails if the operator does not wait for it.
+     *
+     * <pre>{@code
+     * simulated.busyFor(Duration.ofMinutes(2), cache -> new Cache(cache.nodes(), cache.window(), "creating"))
+     * }</pre>
+     *
+     * @param shown gives the value that listings show meanwhile
+     */
+    public SimulatedKind<D> busyFor(Duration time, UnaryOperator<D> shown) {
+        if (time.isNegative() || time.isZero()) {
+            throw new IllegalArgumentException("the time of busyFor must be positive, not " + time);
+        }
+        return new SimulatedKind<>(
+                sim, kind, system, delay, Optional.of(new Slowness<>(time, Objects.requireNonNull(shown))), defaults);
+    }
+
+    /**
+     * The same kind, whose system fills in what it chooses: the defaults of missing settings, an ID, or the state of a usable object.
+     *
+     * @param stored gives the value that the system stores for a wanted one, at each creation and each update
+     */
+    public SimulatedKind<D> fillsIn(UnaryOperator<D> stored) {
+        return new SimulatedKind<>(sim, kind, system, delay, slowness, Objects.requireNonNull(stored));
+    }
+
+    private SlowObjects slowObjects() {
+        return SimInternals.Unstable.external(sim).slowObjects();
+    }
+
+    private SlowObjects.Id identify(ExternalCall call, String name) {
+        return new SlowObjects.Id(call.owner(), kind + " " + name);
+    }
+
+    private void beginWork(ExternalCall call, String name, boolean creates) {
+        slowness.ifPresent(slow -> slowObjects().begin(identify(call, name), slow.time(), creates));
+    }
+
+    private void requireIdle(ExternalCall call, String name) {
+        if (slowObjects().isBusy(identify(call, name))) {
+            slowObjects().addRefusal(identify(call, name));
+            throw new ActionRejectedException("Busy", "the " + kind + " " + name + " is busy");
+        }
     }
 
     /** The client for one run of the operator. */
@@ -94,27 +157,43 @@ public final class SimulatedKind<D> {
         }
 
         private Map<String, D> listNow(ExternalCall call) {
-            return new TreeMap<>(unchecked(() -> system.list(new Repeatable(call))));
+            Map<String, D> objects = new TreeMap<>(unchecked(() -> system.list(new Repeatable(call))));
+            slowness.ifPresent(slow -> objects.replaceAll((name, value) ->
+                    slowObjects().isBusy(identify(call, name)) ? slow.shown().apply(value) : value));
+            return objects;
         }
 
         @Override
         public void create(ExternalCall call, String name, D wanted) {
-            write("create", name, call, each -> system.create(each, name, wanted));
+            write("create", name, call, each -> {
+                system.create(each, name, defaults.apply(wanted));
+                beginWork(each, name, /* creates= */ true);
+            });
         }
 
         @Override
         public void update(ExternalCall call, String name, D wanted) {
-            write("update", name, call, each -> system.update(each, name, wanted));
+            write("update", name, call, each -> {
+                requireIdle(each, name);
+                system.update(each, name, defaults.apply(wanted));
+                beginWork(each, name, /* creates= */ false);
+            });
         }
 
         @Override
         public void delete(ExternalCall call, String name) {
-            write("delete", name, call, each -> system.delete(each, name));
+            write("delete", name, call, each -> {
+                system.delete(each, name);
+                slowObjects().forget(identify(each, name));
+            });
         }
 
         @Override
         public void setPassword(ExternalCall call, String name) {
-            write("set the password of", name, call, each -> system.setPassword(each, name));
+            write("set the password of", name, call, each -> {
+                requireIdle(each, name);
+                system.setPassword(each, name);
+            });
         }
 
         private void write(String verb, String name, ExternalCall call, Write write) {

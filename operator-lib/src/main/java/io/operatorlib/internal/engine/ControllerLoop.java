@@ -141,6 +141,7 @@ final class ControllerLoop<S, T> {
             ReconcileResult result = loss.isPresent()
                     ? ReconcileResult.of(new End.Failed(loss.get()))
                     : run(begin(key, Tracing.Trace.NONE));
+            leaveServer(key);
             if (result.end() instanceof End.Failed failed) {
                 if (loss.isPresent() || ResourceHolds.isHold(failed.failure())) {
                     held.accept(
@@ -275,11 +276,20 @@ final class ControllerLoop<S, T> {
         state.unread.beginReconcile(attempt.key());
         var because = reasons.take(attempt.key());
         Duration polls = state.poller.awaitedAfterEdit(attempt.key());
-        ReconcileResult result = polls.isZero() ? markAndRun(attempt) : ReconcileResult.of(new End.Delayed(polls));
+        ReconcileResult result;
+        try {
+            result = polls.isZero() ? markAndRun(attempt) : ReconcileResult.of(new End.Delayed(polls));
+        } finally {
+            leaveServer(attempt.key());
+        }
         if (!attempt.end()) {
             result = reconciler.tookTooLong(attempt, result);
         }
         finish(attempt, result, because);
+    }
+
+    private void leaveServer(ResourceKey key) {
+        state.systems.leaveServer(key).ifPresent(queue::add);
     }
 
     private ReconcileResult markAndRun(ReconcileAttempt attempt) throws InterruptedException {
@@ -381,6 +391,7 @@ final class ControllerLoop<S, T> {
             metrics.timedOut();
             log.overdue(attempt);
         } else {
+            leaveServer(attempt.key()); // another thread takes the place of this one
             hangs.add(attempt);
             log.hangs(attempt, workers.abandoned());
         }

@@ -39,6 +39,7 @@ import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadInspector;
+import io.operatorlib.internal.queue.Shares;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -288,7 +289,12 @@ final class KeyReconciler<S, T> {
         @Nullable Plan<T> plan;
         try {
             plan = function.reconcile(from.seen());
-            plan = plan == null || executor.skipsCleanup(function) ? plan : state.systems.expand(plan, from);
+            if (plan != null && !executor.skipsCleanup(function)) {
+                plan = state.systems.expand(plan, from).orElse(null);
+                if (plan == null) {
+                    return ReconcileResult.of(new End.Delayed(Shares.RECHECK));
+                }
+            }
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             if (from.findFailedRead().isEmpty()) {
                 scheduler.caught("the reconciler of " + from.seen().kind().kind() + " " + attempt.key(), e);

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.chaos;
 
 import com.google.common.base.CaseFormat;
+import io.operatorlib.testing.internal.rules.BusyObjects;
 import io.operatorlib.testing.internal.rules.Edits;
 import io.operatorlib.testing.internal.rules.Endpoints;
 import io.operatorlib.testing.internal.rules.IgnoredFields;
@@ -26,7 +27,8 @@ enum RuleName {
     ENDPOINTS("it needs a Service, a workload, and a field or an edit"),
     MOUNTED_FILES("it needs a mounted ConfigMap or Secret, and a field or an edit"),
     LOST_STATUS("the operator runs no Job and no action"),
-    REGENERATED_SECRETS("the operator makes no Secret for a pod or an external system");
+    REGENERATED_SECRETS("the operator makes no Secret for a pod or an external system"),
+    BUSY_OBJECTS("it needs SimulatedKind.busyFor");
 
     /** Why a scenario can have no trials. */
     final String whyNone;
@@ -45,6 +47,7 @@ enum RuleName {
             case MOUNTED_FILES -> MountedFiles.trials(edits, judge);
             case LOST_STATUS -> LostStatus.trials(survey, judge);
             case REGENERATED_SECRETS -> RegeneratedSecrets.trials(survey, judge);
+            case BUSY_OBJECTS -> BusyObjects.trials(survey, judge);
         };
     }
 

@@ -58,6 +58,7 @@ public final class ExternalSystems {
     }
 
     private final LongSupplier nanos;
+    private final SlowObjects slowObjects;
     private final Map<String, Read> reads = new TreeMap<>();
     private final Map<Poll, Object> polled = new HashMap<>();
     private final Map<Poll, Long> retries = new HashMap<>();
@@ -75,6 +76,11 @@ public final class ExternalSystems {
 
     ExternalSystems(LongSupplier nanos) {
         this.nanos = nanos;
+        this.slowObjects = new SlowObjects(nanos);
+    }
+
+    public SlowObjects slowObjects() {
+        return slowObjects;
     }
 
     /** Keeps the operator's calls from now on. */

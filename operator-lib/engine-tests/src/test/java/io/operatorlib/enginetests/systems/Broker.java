@@ -31,6 +31,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -63,7 +65,13 @@ final class Broker implements AutoCloseable {
     BiConsumer<String, ExternalCall> fault = (what, call) -> {};
 
     UnaryOperator<Operator> extension = operator -> operator;
+    ExternalKind<Queue> queueKind = QUEUE;
     Predicate<Spec> hangs = spec -> false;
+
+    /** How long a call takes, by its method and name. */
+    BiFunction<String, Spec, Duration> latency = (what, spec) -> Duration.ZERO;
+
+    boolean usersAnswer = true;
     int requestsPerListing;
     Duration lag = Duration.ZERO;
     Reconciler<Spec, Status> reconciler = Broker::planAll;
@@ -81,8 +89,8 @@ final class Broker implements AutoCloseable {
         cluster.operator(ports -> {
             var system = ExternalSystem.of(TENANT, "example.com/broker", meta -> "east/" + meta.key())
                     .credentials(tenant -> tenant.spec().secret())
-                    .kind(USER, observe(ports, simulatedUsers.client(ports)))
-                    .kind(QUEUE, observe(ports, simulatedQueues.client(ports)));
+                    .kind(USER, observe(ports, simulatedUsers.client(ports), () -> usersAnswer))
+                    .kind(queueKind, observe(ports, simulatedQueues.client(ports), () -> true));
             extension
                     .apply(LatestRules.operator("tenants"))
                     .crd(Crd.hub(TENANT))
@@ -96,15 +104,22 @@ final class Broker implements AutoCloseable {
     }
 
     @SuppressWarnings("unchecked") // a proxy of the same interface
-    private <D> ExternalClient<D> observe(SimPorts ports, ExternalClient<D> client) {
+    private <D> ExternalClient<D> observe(SimPorts ports, ExternalClient<D> client, BooleanSupplier answers) {
         return Reflection.newProxy(ExternalClient.class, (proxy, method, arguments) -> {
             var call = (ExternalCall) arguments[0];
             String what = method.getName() + " " + (arguments.length > 1 ? arguments[1] : call.owner());
             assertThat(call.credential("token")).isEqualTo("t0ken");
             calls.add(new Call(sim.elapsed(), what));
             fault.accept(what, call);
+            if (!answers.getAsBoolean()) {
+                throw new IOException("503");
+            }
             for (int i = 0; what.startsWith("list") && i < requestsPerListing; i++) {
                 call.beginRequest();
+            }
+            Duration takes = latency.apply(what, call.spec(Spec.class));
+            if (!takes.isZero()) {
+                ports.scheduler().sleep(takes);
             }
             if (hangs.test(call.spec(Spec.class))) {
                 ports.scheduler().sleep(Duration.ofSeconds(20));
@@ -194,6 +209,14 @@ final class Broker implements AutoCloseable {
 
     String status(String name) {
         return Json.object(cluster.get(TENANTS + name).orElseThrow(), "status").toString();
+    }
+
+    /** The reasons of all Warning Events. */
+    List<String> warnings() {
+        return cluster.list("/api/v1/namespaces/default/events").stream()
+                .filter(event -> Json.text(event, "type").equals("Warning"))
+                .map(event -> Json.text(event, "reason"))
+                .toList();
     }
 
     List<String> writes() {

@@ -27,6 +27,13 @@ public final class StepRefusedException extends RuntimeException {
     /** A generated Secret is being deleted. Later steps wait too, or they would start pods with its former values. */
     public static final String SECRET_TERMINATING = "SecretTerminating";
 
+    /** An external object that may have had data no longer exists. */
+    public static final String OBJECT_LOST = "ObjectLost";
+    /** An external object that may have data is not in the plan, and the resource has never applied it. */
+    public static final String OBJECT_UNKNOWN = "ObjectUnknown";
+    /** The records of the external objects do not fit into the annotations. */
+    public static final String TOO_MANY_OBJECTS = "TooManyObjects";
+
     /** The object can be created only when its predecessor is gone. */
     public static final String REPLACING = "Replacing";
 

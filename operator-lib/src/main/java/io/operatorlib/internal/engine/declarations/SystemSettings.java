@@ -34,6 +34,8 @@ public interface SystemSettings<S, T> {
 
     Optional<Function<Resource<S, T>, String>> credentials();
 
+    Optional<Function<Resource<S, T>, String>> server();
+
     @Value.Default
     default Predicate<Resource<S, T>> kept() {
         return resource -> false;

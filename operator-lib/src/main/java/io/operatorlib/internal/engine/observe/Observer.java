@@ -263,6 +263,11 @@ public final class Observer<S, T> {
         return caches.of(primary()).get(key).map(stored -> reader.codec().meta(stored.json()));
     }
 
+    /** The version of the cached resource. Unlike {@link #meta}, it costs nothing. */
+    public Optional<String> version(ResourceKey key) {
+        return caches.of(primary()).get(key).map(StoredObject::resourceVersion);
+    }
+
     public KindRef primary() {
         return KindRef.of(controller.kind());
     }

@@ -2,7 +2,8 @@ package io.operatorlib.internal.engine.plan;
 
 import io.operatorlib.ResourceKey;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Learns when external actions begin and end: external state that was observed before the end is out of date. Decides
@@ -22,7 +23,10 @@ public interface ActionListener {
     /**
      * Called after the end of an action that has succeeded.
      *
-     * @param plan all actions of the plan
+     * @param plan all actions of the plan, if this is its first success
      */
-    void actionDone(ResourceKey key, PlannedAction action, List<PlannedAction> plan);
+    void actionDone(ResourceKey key, PlannedAction action, Optional<Set<PlannedAction>> plan);
+
+    /** Called at the end of a plan that has begun an action. */
+    void planEnds(ResourceKey key);
 }

@@ -143,6 +143,7 @@ public final class PlanExecutor<S, T> {
         } catch (StaleObservationException | LeadershipLostException e) {
             return end(run, new End.Stale(String.valueOf(e.getMessage())));
         } finally {
+            run.end();
             var actions = run.findUnrecordedActions();
             if (!actions.isEmpty()) {
                 unrecorded.put(from.key(), new Unrecorded(resource.uid(), actions));

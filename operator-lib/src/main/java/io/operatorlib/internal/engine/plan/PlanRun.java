@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of one plan: its input, its log, and the effects that its rules can cause. It decides nothing about the order of steps.
@@ -38,10 +39,13 @@ public final class PlanRun<S, T> {
     private final PlanTree tree;
     private final StepLog log = new StepLog();
     private final ConcurrentApplies group;
-    private final List<PlannedAction> actions;
+    private final Set<PlannedAction> actions;
+    private final List<Node.Value> valueSteps;
     private final Set<KindRef> pruned;
     private final Map<PlannedAction, List<Step.Remember>> succeeded;
     private final Map<ExternalAction, Integer> begun = new HashMap<>();
+    private boolean hasActed;
+    private boolean hasSucceeded;
     private boolean lacksObject;
     private boolean polls;
 
@@ -70,6 +74,7 @@ public final class PlanRun<S, T> {
         this.tree = PlanTree.of(plan);
         this.group = new ConcurrentApplies(attempt, services.runner().objects().targets(), services.applyThreads());
         this.actions = PlannedAction.in(tree, from.meta().deleting());
+        this.valueSteps = tree.findActive(Node.Value.class);
         this.pruned = services.pruner().prunedBy(tree.findAll(Node.Prune.class));
         this.succeeded = new HashMap<>(unrecorded);
     }
@@ -154,6 +159,14 @@ public final class PlanRun<S, T> {
         }
     }
 
+    /** Stores several values in one write. A null value removes its key. */
+    void remember(String name, Map<String, @Nullable String> changes) {
+        begin(name);
+        if (objects().memory().rememberAll(attempt, changes, from)) {
+            log.addEffect(name);
+        }
+    }
+
     /** Sends applies at the same time. The next calls of {@link #write} take their results. */
     void sendTogether(List<Step.Apply> applies) throws InterruptedException {
         group.send(applies, this::prepare).forEach(log::addEffect);
@@ -201,6 +214,7 @@ public final class PlanRun<S, T> {
             attempt.repeatAfter(wait);
             return;
         }
+        hasActed = true;
         listener.actionBegins(from.key());
         try {
             runner().run(attempt, node.step(), tree.steps(), from);
@@ -208,8 +222,15 @@ public final class PlanRun<S, T> {
             listener.actionEnds(from.key());
         }
         succeeded.put(action, values);
-        listener.actionDone(from.key(), action, actions);
+        listener.actionDone(from.key(), action, hasSucceeded ? Optional.empty() : Optional.of(actions));
+        hasSucceeded = true;
         log.addEffect(name);
+    }
+
+    void end() {
+        if (hasActed) {
+            services.listener().planEnds(from.key());
+        }
     }
 
     /** The actions that have succeeded, with their values, if the plan has ended before it stored those. */
@@ -225,7 +246,7 @@ public final class PlanRun<S, T> {
 
     /** The values of the plan that the resource does not have yet. */
     List<Step.Remember> findNewValues() {
-        return tree.findActive(Node.Value.class).stream()
+        return valueSteps.stream()
                 .map(Node.Value::step)
                 .filter(value -> !isStored(value))
                 .toList();

@@ -9,6 +9,8 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.markers.Facts;
 import io.operatorlib.internal.engine.markers.PruningAction;
+import io.operatorlib.internal.engine.markers.RecordChanges;
+import io.operatorlib.internal.engine.markers.RefusedWrite;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.kube.KindRef;
@@ -159,6 +161,14 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
     }
 
     private void perform(String name, Node.Action action) throws Exception {
+        if (action.action() instanceof RefusedWrite refused) {
+            run.attempt().warn(refused.reason(), name + ": " + refused.message());
+            throw new StepRefusedException(refused.reason(), refused.message());
+        }
+        if (action.action() instanceof RecordChanges records) {
+            run.remember(name, records.changes());
+            return;
+        }
         if (action.record().isEmpty()) {
             run.perform(name, action, run.findNewValues());
             return;

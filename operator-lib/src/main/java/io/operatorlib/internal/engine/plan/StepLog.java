@@ -28,6 +28,11 @@ public final class StepLog {
         firstOpen = firstOpen.or(() -> lastIfOpen);
     }
 
+    /** Adds a failed step that does not count as open, because the next deletion would wait for it. */
+    void addRefusedDeletion(String step) {
+        states.add(StepState.FAILED.describe(step, ""));
+    }
+
     /** Records that the last step is a Job for which the rest of a cleanup waits. */
     void markLastAsJob() {
         firstOpenJob = firstOpenJob.or(() -> lastIfOpen);

@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.plan;
 
 import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.Step;
+import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -128,6 +129,9 @@ final class TreeWalk<S, T> {
             }
         } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
             throw e;
+        } catch (DeletionRefusedException e) {
+            log.addRefusedDeletion(name); // the wait that follows the deletions of a kind ends this sequence
+            run.fail(name, e.refusal());
         } catch (Exception e) {
             if (hold != Hold.ALL && StepRefusedException.onlyDelays(e)) {
                 endDelayed(node, name, e);

@@ -22,6 +22,7 @@ import io.operatorlib.internal.engine.systems.ManagedSystems;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.queue.Backoff;
+import io.operatorlib.internal.queue.Shares;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -72,6 +73,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private final PollMonitor monitor;
     private final ExternalStateTable table;
     private final RepeatedActions repeatedActions = new RepeatedActions();
+    private final Shares<Slot> shares = new Shares<>(ExternalStateTable.PARALLEL);
     private final Scheduler.Gate gate;
     private volatile boolean stopped;
 
@@ -166,9 +168,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         if (!polls.isEmpty()) {
             long now = scheduler.nanoTime();
             allSlots(key).forEach(slot -> table.retryIfFailed(slot, now));
-            allSlots(key)
-                    .filter(slot -> systems.find(slot.type()).isPresent())
-                    .forEach(slot -> table.hastenAfterAction(slot, now));
+            allSlots(key).filter(this::isListing).forEach(slot -> table.hastenAfterAction(slot, now));
             gate.open();
         }
     }
@@ -208,7 +208,10 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     }
 
     public void forget(ResourceKey key) {
-        polls.keySet().forEach(type -> table.forget(new Slot(key, type)));
+        allSlots(key).forEach(slot -> {
+            table.forget(slot);
+            leaveShare(slot);
+        });
         repeatedActions.forget(key);
         monitor.forget(key);
         systems.forget(key);
@@ -258,9 +261,10 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     }
 
     @Override
-    public void actionDone(ResourceKey key, PlannedAction action, List<PlannedAction> plan) {
+    public void actionDone(ResourceKey key, PlannedAction action, Optional<Set<PlannedAction>> plan) {
         if (!changeable.isEmpty()) {
-            repeatedActions.done(key, action, plan, scheduler.nanoTime());
+            plan.ifPresent(actions -> repeatedActions.keepOnly(key, actions));
+            repeatedActions.done(key, action, scheduler.nanoTime());
         }
     }
 
@@ -271,9 +275,34 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     @Override
     public void actionEnds(ResourceKey key) {
+        pollAfterAction(slots(key).filter(slot -> !isListing(slot)));
+    }
+
+    /** A listing waits for the end of the plan, because the next write would only make it outdated. */
+    @Override
+    public void planEnds(ResourceKey key) {
+        if (slots(key).anyMatch(this::isListing)) {
+            pollAfterAction(slots(key).filter(this::isListing));
+        }
+    }
+
+    private void pollAfterAction(Stream<Slot> slots) {
         long now = scheduler.nanoTime();
-        slots(key).forEach(slot -> table.actionEnds(slot, now));
+        slots.forEach(slot -> table.actionEnds(slot, now));
         gate.open();
+    }
+
+    private boolean isListing(Slot slot) {
+        return systems.find(slot.type()).isPresent();
+    }
+
+    /** Hands the slot's place at its server to the next one that still exists. */
+    private void leaveShare(Slot slot) {
+        Optional<Slot> next = shares.leave(slot);
+        while (next.isPresent() && !table.hasten(next.get(), scheduler.nanoTime())) {
+            next = shares.leave(next.get());
+        }
+        next.ifPresent(any -> gate.open());
     }
 
     /** Sets the polling intervals for the current observation. */
@@ -323,6 +352,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                     slot.key(),
                     slot.type().getSimpleName());
             late.poll().interrupt();
+            leaveShare(slot);
             if (late.changed()) {
                 changed.accept(slot.key());
             }
@@ -345,6 +375,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         } else {
             poll(poll, resource.get());
         }
+        leaveShare(slot);
         gate.open();
     }
 
@@ -365,6 +396,11 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         try {
             seen = observer.read(resource, outcomes.of(slot.key()), this::shown);
             Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
+            Duration delay = kind.isPresent() ? enterServer(slot, kind.get(), seen) : Duration.ZERO;
+            if (!delay.isZero()) {
+                table.postpone(poll, scheduler.nanoTime() + delay.toNanos());
+                return;
+            }
             state = kind.isPresent()
                     ? Polled.answer(kind.get().list(seen, wait -> table.extend(poll, wait)))
                     : observer.poll(declared, seen);
@@ -380,6 +416,17 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             listener.polled(controller.kind().kind() + " " + slot.key(), slot.type(), state.state(), interval);
         }
         ended(poll, state, interval);
+    }
+
+    /** Returns zero if the listing may call its server now, and otherwise when to ask again at the latest. */
+    private Duration enterServer(Slot slot, ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
+        Duration pause = kind.untilResumed(seen);
+        return !pause.isZero()
+                        || kind.findShare(seen)
+                                .map(server -> shares.enter(slot, server))
+                                .orElse(true)
+                ? pause
+                : Shares.RECHECK;
     }
 
     private void report(Slot slot, Polled result) {
@@ -420,7 +467,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                         .forEach(other -> stateChanged(slot, state, other, now));
                 scheduler.externalStateChanged(slot.type().getSimpleName() + " of " + slot.key());
                 // a listing follows each failed write, so a counter in it would end each backoff
-                (systems.find(slot.type()).isPresent() ? sameAfterAction : changed).accept(slot.key());
+                (isListing(slot) ? sameAfterAction : changed).accept(slot.key());
             }
             case SAME_BUT_AWAITED -> changed.accept(slot.key());
             case SAME_AFTER_ACTION -> sameAfterAction.accept(slot.key());
@@ -443,7 +490,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private Duration interval(DeclaredPoll<S, T> declared, Observed<S, T> seen) {
         try {
             Duration interval = systems.find(declared.type())
-                    .map(ManagedKind::interval)
+                    .map(kind -> kind.interval(seen.meta().key()))
                     .orElseGet(() -> declared.interval().apply(seen));
             return interval.compareTo(SHORTEST_INTERVAL) < 0 ? SHORTEST_INTERVAL : interval;
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {

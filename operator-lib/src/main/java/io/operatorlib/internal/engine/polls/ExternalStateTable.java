@@ -324,6 +324,15 @@ final class ExternalStateTable {
         }
     }
 
+    /** Polls a slot without delay, also after a poll in flight. Returns false if the slot is not tracked. */
+    synchronized boolean hasten(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry != null) {
+            pollBy(entry, slot, now);
+        }
+        return entry != null;
+    }
+
     synchronized void resume(Slot slot, long now) {
         var entry = entries.get(slot);
         if (entry != null && entry.postponed) {

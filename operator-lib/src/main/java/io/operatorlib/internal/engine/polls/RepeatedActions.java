@@ -5,9 +5,9 @@ import io.operatorlib.internal.engine.plan.PlannedAction;
 import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The last external actions of each resource, and when the same one may be run again although the external state does not
@@ -38,14 +38,14 @@ final class RepeatedActions {
         return Optional.ofNullable(last.getOrDefault(key, Map.of()).get(action));
     }
 
-    /**
-     * Records a success.
-     *
-     * @param plan all actions of the plan. One that it does not name may undo an earlier one, so that is forgotten
-     */
-    synchronized void done(ResourceKey key, PlannedAction action, List<PlannedAction> plan, long now) {
+    /** Forgets the actions that a plan does not name, because one of its own may have undone them. */
+    synchronized void keepOnly(ResourceKey key, Set<PlannedAction> plan) {
+        last.computeIfAbsent(key, any -> new HashMap<>()).keySet().retainAll(plan);
+    }
+
+    /** Records a success. */
+    synchronized void done(ResourceKey key, PlannedAction action, long now) {
         var actions = last.computeIfAbsent(key, any -> new HashMap<>());
-        actions.keySet().retainAll(plan);
         int times = last(key, action)
                 .filter(before ->
                         now - before.notBefore() < DELAY.delay(before.times()).toNanos())

@@ -5,6 +5,7 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.formats.ClaimsOfRecord;
+import io.operatorlib.internal.formats.DataRecords;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -64,7 +65,9 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
         }
         Set<String> onClaims = findKeysOnClaims(known.values());
         if (isConfirmed(moved)
-                || known.values().keySet().stream()
+                || known.values().entrySet().stream()
+                        .filter(each -> !DataRecords.isRecord(each.getKey(), each.getValue())) // they name their owner
+                        .map(Map.Entry::getKey)
                         .allMatch(key ->
                                 keptKeys.contains(key) || onClaims.contains(key) || (!moved && isCheckedAnyway(key)))
                 || childrenRestored.getAsBoolean()

@@ -19,10 +19,10 @@ import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.log.Loggers;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -124,11 +124,17 @@ public final class Memory {
 
     /** Removes values in one write, and tells whether one of them was stored. */
     public boolean forget(ReconcileAttempt attempt, Collection<String> keys, Snapshot<?, ?> from) {
-        if (Collections.disjoint(read(attempt, from).values().keySet(), keys)) {
-            return false;
-        }
         var changes = new HashMap<String, @Nullable String>();
         keys.forEach(key -> changes.put(key, null));
+        return rememberAll(attempt, changes, from);
+    }
+
+    /** Stores the library's own values in one write, and tells whether that changed something. A null value removes its key. */
+    public boolean rememberAll(ReconcileAttempt attempt, Map<String, @Nullable String> changes, Snapshot<?, ?> from) {
+        Map<String, String> stored = read(attempt, from).values();
+        if (changes.entrySet().stream().allMatch(each -> Objects.equals(stored.get(each.getKey()), each.getValue()))) {
+            return false;
+        }
         store(attempt, from, changes);
         return true;
     }

@@ -3,23 +3,40 @@ package io.operatorlib.internal.engine.systems;
 import com.google.common.collect.Comparators;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
-/** Spaces the calls of one external system evenly, in the order in which they ask, and keeps the pause for which the system has asked. */
+/**
+ * Spaces the calls of one external system evenly, in the order in which they ask, and keeps the pause for which the system has asked. Each
+ * server has its own turns and its own pause. A system that declares no servers has one, whose key is empty.
+ */
 public final class CallPacer {
     /** A system may recover earlier without telling its clients. */
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 
     private final Scheduler scheduler;
+    private final Map<String, Server> servers = new HashMap<>();
     private Duration gap = Duration.ZERO;
-    private long next;
-    private long pausedUntil;
-    private long listings;
+
+    private static final class Server {
+        private long next;
+        private boolean hasPaused; // another thread may have read the clock before this server was added
+        private long pausedUntil;
+        private long listings;
+
+        Server(long now) {
+            this.next = now;
+            this.pausedUntil = now;
+        }
+
+        boolean isUnused(long now) {
+            return listings == 0 && next - now <= 0 && pausedUntil - now <= 0;
+        }
+    }
 
     public CallPacer(Scheduler scheduler) {
         this.scheduler = scheduler;
-        this.next = scheduler.nanoTime();
-        this.pausedUntil = next;
     }
 
     /** Of several controllers' limits, the strictest counts. */
@@ -27,47 +44,66 @@ public final class CallPacer {
         gap = Comparators.max(gap, least);
     }
 
+    private Server find(String server, long now) {
+        return servers.computeIfAbsent(server, any -> new Server(now));
+    }
+
     /** Waits until a call may begin. Returns false during a pause, because no thread should be held for that long. */
-    boolean awaitTurn(Consumer<Duration> queued) throws InterruptedException {
-        if (!untilResumed().isZero()) {
+    boolean awaitTurn(String server, Consumer<Duration> queued) throws InterruptedException {
+        if (!untilResumed(server).isZero()) {
             return false;
         }
         long now = scheduler.nanoTime();
         long wait;
         synchronized (this) {
-            wait = gap.isZero() ? 0 : Math.max(0, next - now);
-            next = now + wait + gap.toNanos();
+            Server state = find(server, now);
+            wait = gap.isZero() ? 0 : Math.max(0, state.next - now);
+            state.next = now + wait + gap.toNanos();
         }
         if (wait > 0) {
             queued.accept(Duration.ofNanos(wait));
             scheduler.sleep(Duration.ofNanos(wait));
         }
-        return untilResumed().isZero();
+        return untilResumed(server).isZero();
     }
 
-    void pause(Duration time) {
-        long end = scheduler.nanoTime()
+    void pause(String server, Duration time) {
+        long now = scheduler.nanoTime();
+        long end = now
                 + Comparators.min(Comparators.max(time, Duration.ZERO), LONGEST_PAUSE)
                         .toNanos();
         synchronized (this) {
-            pausedUntil = end - pausedUntil > 0 ? end : pausedUntil;
+            Server state = find(server, now);
+            state.hasPaused = true;
+            state.pausedUntil = end - state.pausedUntil > 0 ? end : state.pausedUntil;
         }
     }
 
-    Duration untilResumed() {
+    Duration untilResumed(String server) {
         long now = scheduler.nanoTime();
         synchronized (this) {
-            return Duration.ofNanos(Math.max(0, pausedUntil - now));
+            Server state = servers.get(server);
+            return state == null || !state.hasPaused
+                    ? Duration.ZERO
+                    : Duration.ofNanos(Math.max(0, state.pausedUntil - now));
         }
     }
 
-    /** Changes the number of requests that one round of all listings takes. */
-    synchronized void countListings(int difference) {
-        listings += difference;
+    /** Changes the number of requests that one round of all listings of a server takes. */
+    void countListings(String server, int difference) {
+        long now = scheduler.nanoTime();
+        synchronized (this) {
+            Server state = find(server, now);
+            state.listings += difference;
+            if (difference < 0 && state.listings == 0) {
+                servers.values().removeIf(each -> each.isUnused(now));
+            }
+        }
     }
 
     /** An interval with which listings at rest leave half of the calls to edits. */
-    synchronized Duration stretch(Duration interval) {
-        return Comparators.max(interval, gap.multipliedBy(2 * listings));
+    synchronized Duration stretch(String server, Duration interval) {
+        Server state = servers.get(server);
+        return state == null ? interval : Comparators.max(interval, gap.multipliedBy(2 * state.listings));
     }
 }

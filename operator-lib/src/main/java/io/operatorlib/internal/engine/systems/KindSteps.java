@@ -3,29 +3,36 @@ package io.operatorlib.internal.engine.systems;
 import com.google.common.hash.Hashing;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.ActionContext;
 import io.operatorlib.Step;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.markers.ExternalApply;
+import io.operatorlib.internal.engine.markers.RecordChanges;
 import io.operatorlib.internal.engine.markers.RunOnce;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.formats.DataRecords;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one plan's objects of a kind with their listing, and adds the actions for the differences.
  *
  * <p><b>Guarantees.</b> Only an object that a recent listing shows as the resource's own is changed or deleted. The record of a password
- * is forgotten before its object is created, so a new object always gets the password.
+ * is forgotten before its object is created, so a new object always gets the password. An object that waits gets no write but its deletion.
  */
 final class KindSteps<S, T, D> {
     /** After a longer time, an object may have been deleted by hand, and another owner may have taken its name. */
@@ -37,7 +44,16 @@ final class KindSteps<S, T, D> {
     private final ExternalKind<D> kind;
     private final Snapshot<S, T> from;
     private final Listing listed;
+    private final Map<String, String> remembered;
+    private final DataGuard guard;
+
+    /** It has a form that all releases hide from the reconciler. */
+    private final String prefixOfPasswords;
+
+    private final Map<String, Optional<Difference>> differences = new HashMap<>();
     private Listing latest;
+    private String uneditedVersion = "";
+    private boolean writes;
 
     KindSteps(ManagedKind<S, T, D> managed, Snapshot<S, T> from, Listing listed) {
         this.managed = managed;
@@ -45,6 +61,37 @@ final class KindSteps<S, T, D> {
         this.from = from;
         this.listed = listed;
         this.latest = listed;
+        this.remembered = RememberedValues.of(from.object()).values();
+        this.prefixOfPasswords =
+                Remembered.hashed("child.password", managed.system().name() + " " + kind);
+        this.guard = new DataGuard(
+                kind,
+                ExternalInternals.holdsData(kind) && !from.meta().deleting(),
+                DataRecords.of(
+                        managed.system().name(),
+                        kind.toString(),
+                        managed.system().owner().apply(from.meta())),
+                remembered);
+    }
+
+    /** Adds the record that a wanted object needs before the plan runs. */
+    void addRecord(ExternalApply object, Map<String, @Nullable String> changes) {
+        if (guard.isActive()) {
+            guard.addRecord(object.name(), listed.containsKey(object.name()) && !waits(object), changes);
+        }
+    }
+
+    private boolean waits(ExternalApply object) {
+        return compare(object).filter(Difference::waits).isPresent();
+    }
+
+    private Optional<Difference> compare(ExternalApply object) {
+        return differences.computeIfAbsent(
+                object.name(),
+                name -> ExternalInternals.compare(
+                        kind,
+                        kind.type().cast(Objects.requireNonNull(listed.get(name))),
+                        kind.type().cast(object.wanted())));
     }
 
     /**
@@ -58,35 +105,52 @@ final class KindSteps<S, T, D> {
         Optional<String> password =
                 secret.flatMap(found -> readPassword(found, object.password().orElseThrow()));
         if (!listed.containsKey(name)) {
-            steps.add(new Step.Remember(keyOfPassword(name), null));
-            steps.add(DeprecatedTypes.stepOf(new ExternalWrite(
-                    "the creation of " + object,
-                    wanted,
-                    context -> managed.write(
-                            from.seen(), password, context, (client, call) -> client.create(call, name, wanted)))));
+            guard.refuseCreation(name)
+                    .ifPresentOrElse(
+                            refusal -> steps.add(DeprecatedTypes.stepOf(refusal)),
+                            () -> create(object, wanted, password, steps));
             return Optional.of(object + " exists");
         }
-        if (password.isPresent()) {
-            String stamp = stamp(secret.orElseThrow(), password.get());
-            var change = change(
-                    "the change of the password of ",
+        if (password.isPresent() && !waits(object)) {
+            setPassword(name, stamp(secret.orElseThrow(), password.get()), password, steps);
+        }
+        if (compare(object).isPresent() && !waits(object)) {
+            writes = true;
+            steps.add(DeprecatedTypes.stepOf(change(
+                    "the update of ",
                     name,
-                    stamp,
-                    password,
-                    (client, call) -> client.setPassword(call, name));
-            steps.add(DeprecatedTypes.stepOf(new RunOnce(change, new Step.Remember(keyOfPassword(name), stamp))));
+                    wanted,
+                    context -> managed.write(
+                            from.seen(),
+                            Optional.empty(),
+                            context,
+                            (client, call) -> client.update(call, name, wanted)))));
         }
-        D found = kind.type().cast(Objects.requireNonNull(listed.get(name)));
-        if (ExternalInternals.matches(kind, found, wanted)) {
-            return Optional.empty();
+        return compare(object).map(difference -> object + " " + difference.awaited());
+    }
+
+    private void create(ExternalApply object, D wanted, Optional<String> password, List<Step> steps) {
+        String name = object.name();
+        if (remembered.containsKey(keyOfPassword(name))) {
+            steps.add(new Step.Remember(keyOfPassword(name), null));
         }
-        steps.add(DeprecatedTypes.stepOf(change(
-                "the update of ",
-                name,
+        writes = true;
+        steps.add(DeprecatedTypes.stepOf(new ExternalWrite(
+                "the creation of " + object,
                 wanted,
-                Optional.empty(),
-                (client, call) -> client.update(call, name, wanted))));
-        return Optional.of(object + " has changed from " + found + " to " + wanted);
+                context -> managed.write(
+                        from.seen(), password, context, (client, call) -> client.create(call, name, wanted)))));
+    }
+
+    private void setPassword(String name, String stamp, Optional<String> password, List<Step> steps) {
+        writes |= !stamp.equals(remembered.get(keyOfPassword(name)));
+        var change = change(
+                "the change of the password of ",
+                name,
+                stamp,
+                context -> managed.write(
+                        from.seen(), password, context, (client, call) -> client.setPassword(call, name)));
+        steps.add(DeprecatedTypes.stepOf(new RunOnce(change, new Step.Remember(keyOfPassword(name), stamp))));
     }
 
     /** The listed objects that are not wanted. Where names are paths, a child comes before its parent. */
@@ -96,26 +160,54 @@ final class KindSteps<S, T, D> {
                 .toList();
     }
 
-    Step delete(String name) {
-        return DeprecatedTypes.stepOf(
-                change("the deletion of ", name, ExternalWrite.ABSENT, Optional.empty(), (client, call) -> {
-                    managed.checkUnedited(from.meta());
-                    client.delete(call, name);
-                }));
+    /** Adds the deletions of the objects that are not wanted, after the changes of the records. */
+    void prune(Set<String> wanted, List<Step> steps) {
+        List<String> unwanted = findUnwanted(wanted);
+        List<String> known = unwanted.stream().filter(guard::mayPrune).toList();
+        Map<String, @Nullable String> records = from.meta().deleting() ? Map.of() : guard.planPruning(known, wanted);
+        if (!records.isEmpty()) {
+            steps.add(DeprecatedTypes.stepOf(new RecordChanges(records, /* prunes= */ true)));
+        }
+        writes |= !known.isEmpty();
+        known.forEach(name -> steps.add(DeprecatedTypes.stepOf(
+                change("the deletion of ", name, ExternalWrite.ABSENT, context -> delete(name, context)))));
+        if (known.size() < unwanted.size()) {
+            steps.add(DeprecatedTypes.stepOf(guard.refusePruning(
+                    unwanted.stream().filter(name -> !guard.mayPrune(name)).toList())));
+        }
+    }
+
+    private void delete(String name, ActionContext context) throws Exception {
+        try {
+            managed.write(from.seen(), Optional.empty(), context, (client, call) -> {
+                uneditedVersion = managed.checkUnedited(from.meta(), uneditedVersion);
+                client.delete(call, name);
+            });
+        } catch (Exception e) {
+            throw ExternalInternals.continuesAfterRefusal(kind) && !RunningCall.stopsOthers(e)
+                    ? new DeletionRefusedException(e)
+                    : e;
+        }
     }
 
     /** Forgets the passwords of all objects but these. */
-    List<Step> forgetPasswords(Set<String> wanted) {
+    void forgetPasswords(Set<String> wanted, List<Step> steps) {
         Set<String> kept = wanted.stream().map(this::keyOfPassword).collect(Collectors.toSet());
-        String prefix = prefixOfPasswords();
-        return RememberedValues.of(from.object()).values().keySet().stream()
-                .filter(key -> key.startsWith(prefix) && !kept.contains(key))
-                .<Step>map(key -> new Step.Remember(key, null))
-                .toList();
+        var changes = new HashMap<String, @Nullable String>();
+        remembered.keySet().stream()
+                .filter(key -> key.startsWith(prefixOfPasswords) && !kept.contains(key))
+                .forEach(key -> changes.put(key, null));
+        if (!changes.isEmpty()) {
+            steps.add(DeprecatedTypes.stepOf(new RecordChanges(changes, /* prunes= */ false)));
+        }
     }
 
-    private ExternalWrite change(
-            String what, String name, Object value, Optional<String> password, ManagedKind.Write<D> write) {
+    /** The share of the workers that the added steps need; empty if they make no call, or the system declares no servers. */
+    Optional<String> findShare() {
+        return writes ? managed.findShare(from.seen()) : Optional.empty();
+    }
+
+    private ExternalWrite change(String what, String name, Object value, ExternalWrite.Body write) {
         return new ExternalWrite(what + "the " + kind + " " + name, value, context -> {
             if (managed.ageOf(latest).compareTo(RECENT) > 0) {
                 latest = managed.list(from.seen(), wait -> {});
@@ -123,7 +215,7 @@ final class KindSteps<S, T, D> {
             if (!latest.containsKey(name)) {
                 throw new StaleObservationException("the " + kind + " " + name + " is no longer listed");
             }
-            managed.write(from.seen(), password, context, write);
+            write.run(context);
         });
     }
 
@@ -146,11 +238,6 @@ final class KindSteps<S, T, D> {
     }
 
     private String keyOfPassword(String name) {
-        return Remembered.hashed(prefixOfPasswords(), name);
-    }
-
-    /** It has a form that all releases hide from the reconciler. */
-    private String prefixOfPasswords() {
-        return Remembered.hashed("child.password", managed.system().name() + " " + kind);
+        return Remembered.hashed(prefixOfPasswords, name);
     }
 }

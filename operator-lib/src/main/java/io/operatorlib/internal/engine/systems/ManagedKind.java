@@ -14,6 +14,7 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.declarations.NeededSecret;
 import io.operatorlib.internal.engine.declarations.SystemSettings;
+import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Map;
@@ -21,8 +22,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the calls for one kind of external objects of a running controller.
@@ -40,9 +41,14 @@ public final class ManagedKind<S, T, D> {
     private final ExternalClient<D> client;
     private final CallPacer pacer;
     private final Scheduler scheduler;
-    private final Function<ResourceKey, Optional<Meta>> current;
+    private final Observer<S, T> observer;
     private final Map<ResourceKey, Long> lastWrites = new ConcurrentHashMap<>();
-    private final Map<ResourceKey, Integer> requestsOfListing = new ConcurrentHashMap<>();
+    private final Map<ResourceKey, Load> loads = new ConcurrentHashMap<>();
+
+    /** The server of a resource, and the number of requests that its last listing has sent there. */
+    private record Load(String server, int requests) {
+        static final Load NONE = new Load("", 0);
+    }
 
     /** A method of the client. */
     @FunctionalInterface
@@ -54,8 +60,8 @@ public final class ManagedKind<S, T, D> {
             DeclaredPoll.ExternalObjects<S, T, D> listing,
             CallPacer pacer,
             Scheduler scheduler,
-            Function<ResourceKey, Optional<Meta>> current) {
-        this.current = current;
+            Observer<S, T> observer) {
+        this.observer = observer;
         this.system = listing.system();
         this.kind = listing.kind();
         this.client = listing.client();
@@ -72,21 +78,58 @@ public final class ManagedKind<S, T, D> {
         return kind;
     }
 
-    /** How long the next listing for a resource has to wait. */
+    /** How long the next listing for a resource has to wait until it shows the last write. */
     public Duration untilListing(ResourceKey resource) {
         long now = scheduler.nanoTime();
         Duration delay = system.listingDelay().minusNanos(now - lastWrites.computeIfAbsent(resource, any -> now));
-        return Comparators.max(delay, pacer.untilResumed());
+        return Comparators.max(delay, Duration.ZERO);
     }
 
-    public Duration interval() {
-        return pacer.stretch(system.interval());
+    /** How long the pause lasts for which the resource's server has asked. */
+    public Duration untilResumed(Observed<S, T> seen) {
+        String server = findServer(seen);
+        if (!server.equals(findLoad(seen.meta().key()).server())) {
+            replaceLoad(seen.meta().key(), new Load(server, 0));
+        }
+        return pacer.untilResumed(server);
+    }
+
+    /** The name of the server whose share of the threads a call uses; empty if the system declares no servers. */
+    public Optional<String> findShare(Observed<S, T> seen) {
+        return system.server().map(any -> system.name() + " " + findServer(seen));
+    }
+
+    private String findServer(Observed<S, T> seen) {
+        return system.server().isEmpty()
+                ? ""
+                : Objects.requireNonNull(
+                        system.server().get().apply(seen.resource()),
+                        () -> "the key of the server for " + system.name() + " is null");
+    }
+
+    private Load findLoad(ResourceKey resource) {
+        return loads.getOrDefault(resource, Load.NONE);
+    }
+
+    private void replaceLoad(ResourceKey resource, Load load) {
+        pacer.countListings(load.server(), load.requests());
+        release(loads.put(resource, load));
+    }
+
+    private void release(@Nullable Load former) {
+        if (former != null) {
+            pacer.countListings(former.server(), -former.requests());
+        }
+    }
+
+    public Duration interval(ResourceKey resource) {
+        return pacer.stretch(findLoad(resource).server(), system.interval());
     }
 
     boolean isAboutToBeListed(Observed<S, T> seen) {
         return seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown
                 && unknown.pending()
-                && pacer.untilResumed().compareTo(SHORT_PAUSE) <= 0;
+                && pacer.untilResumed(findLoad(seen.meta().key()).server()).compareTo(SHORT_PAUSE) <= 0;
     }
 
     /** Completes "waiting until"; empty if the listing is known. */
@@ -109,8 +152,7 @@ public final class ManagedKind<S, T, D> {
         } catch (Exception e) {
             throw call.fail(e);
         } finally {
-            Integer before = requestsOfListing.put(seen.meta().key(), call.requests());
-            pacer.countListings(call.requests() - Objects.requireNonNullElse(before, 0));
+            replaceLoad(seen.meta().key(), new Load(findServer(seen), call.requests()));
         }
     }
 
@@ -126,9 +168,18 @@ public final class ManagedKind<S, T, D> {
         }
     }
 
-    /** Many deletions take long, and the user may have reverted a typo meanwhile. */
-    void checkUnedited(Meta planned) {
-        if (current.apply(planned.key())
+    /**
+     * Many deletions take long, and the user may have reverted a typo meanwhile.
+     *
+     * @param checked a version of the resource that has passed this check
+     * @return the version that has passed now
+     */
+    String checkUnedited(Meta planned, String checked) {
+        String version = observer.version(planned.key()).orElse("");
+        if (!version.isEmpty() && version.equals(checked)) {
+            return version;
+        }
+        if (observer.meta(planned.key())
                 .filter(now -> now.uid().equals(planned.uid())
                         && now.generation() == planned.generation()
                         && now.finalizers().containsAll(planned.finalizers())
@@ -137,6 +188,7 @@ public final class ManagedKind<S, T, D> {
                 .isEmpty()) {
             throw new StaleObservationException("the resource has been edited");
         }
+        return version;
     }
 
     private static Map<String, String> annotationsOfUsers(Meta resource) {
@@ -170,12 +222,14 @@ public final class ManagedKind<S, T, D> {
         Optional<NeededSecret> credentials = findSecretName(seen)
                 .map(name -> NeededSecret.find(seen, name)
                         .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
-        RunningCall.awaitTurn(pacer, queued);
-        return new RunningCall(owner, seen.spec(), credentials, password, pacer, remaining, queued);
+        var call =
+                new RunningCall(owner, seen.spec(), credentials, password, pacer, findServer(seen), remaining, queued);
+        call.awaitTurn();
+        return call;
     }
 
     void forget(ResourceKey resource) {
         lastWrites.remove(resource);
-        pacer.countListings(-Objects.requireNonNullElse(requestsOfListing.remove(resource), 0));
+        release(loads.remove(resource));
     }
 }

@@ -11,6 +11,7 @@ import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.queue.Shares;
 import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 public final class ManagedSystems<S, T> {
     private final Declarations<S, T> controller;
     private final List<String> cleanups;
+    private final Shares<ResourceKey> workers;
     private final Map<Class<?>, ManagedKind<S, T, ?>> kinds = new LinkedHashMap<>();
 
     /**
@@ -39,10 +41,11 @@ public final class ManagedSystems<S, T> {
             List<String> cleanups) {
         this.cleanups = cleanups;
         this.controller = controller;
+        this.workers = new Shares<>(controller.workers());
         for (DeclaredPoll.ExternalObjects<S, T, ?> listing : controller.externalKinds()) {
             kinds.put(
                     listing.kind().type(),
-                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), scheduler, observer::meta));
+                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), scheduler, observer));
         }
     }
 
@@ -61,10 +64,10 @@ public final class ManagedSystems<S, T> {
         return !kinds.isEmpty() && kinds.values().stream().anyMatch(kind -> kind.hasNewCredentials(seen));
     }
 
-    /** The plan that the executor gets. */
-    public Plan<T> expand(Plan<T> plan, Snapshot<S, T> from) {
+    /** The plan that the executor gets; empty if it has to wait for its turn at a server. Call {@link #leaveServer} afterwards. */
+    public Optional<Plan<T>> expand(Plan<T> plan, Snapshot<S, T> from) {
         if (kinds.isEmpty()) {
-            return plan;
+            return Optional.of(plan);
         }
         Observed<S, T> seen = from.seen();
         Optional<String> unknown = findNeeded(seen)
@@ -72,13 +75,13 @@ public final class ManagedSystems<S, T> {
                 .findFirst();
         if (unknown.isPresent() && seen.deleting()) {
             // a cleanup that has found no database would skip its last backup
-            return Plan.<T>withoutStatus().waitUntil(false, unknown.get());
+            return Optional.of(Plan.<T>withoutStatus().waitUntil(false, unknown.get()));
         }
         List<String> earlier =
                 cleanups.stream().filter(seen.meta().finalizers()::contains).toList();
         if (seen.deleting() && !earlier.isEmpty() && Collections.disjoint(earlier, controller.finalizers())) {
-            return Plan.<T>withoutStatus()
-                    .waitUntil(false, "the cleanup " + earlier.get(0) + " of another controller has ended");
+            return Optional.of(Plan.<T>withoutStatus()
+                    .waitUntil(false, "the cleanup " + earlier.get(0) + " of another controller has ended"));
         }
         var answers = MissingAnswers.of(controller);
         var expansion = new PlanExpansion<>(
@@ -86,13 +89,23 @@ public final class ManagedSystems<S, T> {
                 from,
                 Suppliers.memoize(() -> findSecrets(seen)),
                 answers.findFailed(seen).or(() -> answers.findPending(seen)));
-        return new Plan<>(
+        var expanded = new Plan<>(
                 unknown.isPresent() ? null : plan.status(),
                 expansion.expandAll(plan.steps()),
                 plan.conditions(),
                 plan.events(),
                 plan.finalizers(),
                 plan.requeueAfter());
+        boolean mayRun = expansion
+                .findShare()
+                .map(server -> workers.enter(from.key(), server))
+                .orElse(true);
+        return mayRun ? Optional.of(expanded) : Optional.empty();
+    }
+
+    /** Ends a resource's turn at its server, if it has one. Returns the resource that has to be reconciled, because the turn is now its own. */
+    public Optional<ResourceKey> leaveServer(ResourceKey resource) {
+        return kinds.isEmpty() ? Optional.empty() : workers.leave(resource);
     }
 
     /** All kinds; for a deleted resource, those whose objects are still to be deleted. */

@@ -9,11 +9,14 @@ import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.markers.ExternalApply;
 import io.operatorlib.internal.engine.markers.ExternalPrune;
+import io.operatorlib.internal.engine.markers.RecordChanges;
+import io.operatorlib.internal.engine.markers.RefusedWrite;
 import io.operatorlib.internal.engine.markers.WaitUntil;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces the statements about external objects in one plan by actions and waits, which are all that the executor gets to see.
  *
- * <p><b>Flow.</b> Successive applies of one kind → their writes → one wait, until a listing shows them all. So the number of
+ * <p><b>Flow.</b> The records of the objects that hold data, in one write. Then successive applies of one kind → their writes → one wait, until a listing shows them all. So the number of
  * listings does not grow with the number of objects.
  *
  * <p><b>Guarantees.</b> Nothing is pruned while any listing or poll is unknown, because the reconciler may have left objects out.
@@ -34,8 +37,8 @@ final class PlanExpansion<S, T> {
     private final Function<ExternalKind<?>, ManagedKind<S, T, ?>> kinds;
     private final Snapshot<S, T> from;
     private final Supplier<List<V1Secret>> secrets;
-    private final Map<Class<?>, Map<String, ExternalApply>> wanted = new HashMap<>();
-    private final Map<Class<?>, KindSteps<S, T, ?>> listed = new HashMap<>();
+    private final Map<Class<?>, Map<String, ExternalApply>> wanted = new LinkedHashMap<>();
+    private final Map<Class<?>, KindSteps<S, T, ?>> listed = new LinkedHashMap<>();
     private final Optional<Failure> missingAnswer;
 
     /** @param secrets those in which passwords can be */
@@ -52,11 +55,36 @@ final class PlanExpansion<S, T> {
 
     List<Step> expandAll(List<Step> steps) {
         collectWanted(steps);
-        List<Step> expanded = expand(steps, new HashSet<>());
+        List<Step> expanded = recordWanted();
+        expanded.addAll(expand(steps, new HashSet<>()));
         // a plan without steps would leave the last condition Reconciled as it is
         return expanded.isEmpty() && !steps.isEmpty()
                 ? List.of(DeprecatedTypes.stepOf(new WaitUntil(true, "the external objects are as wanted")))
                 : expanded;
+    }
+
+    /** The records come first, so that they are stored even if the plan stops before the step of their object. */
+    private List<Step> recordWanted() {
+        var changes = new HashMap<String, @Nullable String>();
+        for (Map<String, ExternalApply> objects : wanted.values()) {
+            objects.values()
+                    .forEach(object -> findListed(object.kind()).ifPresent(kind -> kind.addRecord(object, changes)));
+        }
+        var steps = new ArrayList<Step>();
+        if (!changes.isEmpty()) {
+            Optional<RefusedWrite> refusal =
+                    DataGuard.refuseOverflow(changes.keySet(), from.meta().annotations());
+            steps.add(DeprecatedTypes.stepOf(
+                    refusal.isPresent() ? refusal.get() : new RecordChanges(changes, /* prunes= */ false)));
+        }
+        return steps;
+    }
+
+    /** The server that gets a write of the expanded plan; empty if no declared server gets one. */
+    Optional<String> findShare() {
+        return listed.values().stream()
+                .flatMap(kind -> kind.findShare().stream())
+                .findFirst();
     }
 
     private void collectWanted(List<Step> steps) {
@@ -133,23 +161,27 @@ final class PlanExpansion<S, T> {
     private void prune(ExternalKind<?> kind, KindSteps<S, T, ?> found, List<Step> steps) {
         Set<String> names = wantedOf(kind).keySet();
         List<String> unwanted = found.findUnwanted(names);
-        if (unwanted.isEmpty()) {
-            steps.addAll(from.meta().deleting() ? List.of() : found.forgetPasswords(names));
-            return;
-        }
         Optional<String> obstacle = missingAnswer
                 .filter(any -> !from.meta().deleting())
                 .map(poll -> poll.step() + " has an answer: " + poll.message());
         if (obstacle.isEmpty()) {
-            unwanted.forEach(name -> steps.add(found.delete(name)));
+            found.prune(names, steps);
         }
-        waitUntil(obstacle.orElse("the " + kind + " " + unwanted.get(0) + " is gone"), steps);
+        if (!unwanted.isEmpty()) {
+            waitUntil(obstacle.orElse("the " + kind + " " + unwanted.get(0) + " is gone"), steps);
+        } else if (!from.meta().deleting()) {
+            found.forgetPasswords(names, steps);
+        }
     }
 
     /** Adds a wait if the listing is unknown. */
     private Optional<KindSteps<S, T, ?>> findListed(ExternalKind<?> kind, List<Step> steps) {
+        kinds.apply(kind).describeUnknown(from.seen()).ifPresent(what -> waitUntil(what, steps));
+        return findListed(kind);
+    }
+
+    private Optional<KindSteps<S, T, ?>> findListed(ExternalKind<?> kind) {
         ManagedKind<S, T, ?> managed = kinds.apply(kind);
-        managed.describeUnknown(from.seen()).ifPresent(what -> waitUntil(what, steps));
         return Listing.of(from.seen(), kind)
                 .map(listing -> listed.computeIfAbsent(kind.type(), any -> new KindSteps<>(managed, from, listing)));
     }

@@ -5,7 +5,9 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.RetryAfterException;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.declarations.NeededSecret;
+import io.operatorlib.leader.LeadershipLostException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -13,11 +15,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** One call of a client, whose first request has waited for its turn already. */
+/** One call of a client. Its first request waits for its turn before the client is called. */
 final class RunningCall implements ExternalCall {
     static final String PAUSED = "the system has asked for a pause";
 
@@ -32,6 +35,7 @@ final class RunningCall implements ExternalCall {
     private final Optional<NeededSecret> credentials;
     private final Optional<String> password;
     private final CallPacer pacer;
+    private final String server;
     private final Supplier<Duration> remaining;
     private final Consumer<Duration> queued;
     private int requests;
@@ -43,6 +47,7 @@ final class RunningCall implements ExternalCall {
             Optional<NeededSecret> credentials,
             Optional<String> password,
             CallPacer pacer,
+            String server,
             Supplier<Duration> remaining,
             Consumer<Duration> queued) {
         this.queued = queued;
@@ -51,6 +56,7 @@ final class RunningCall implements ExternalCall {
         this.credentials = credentials;
         this.password = password;
         this.pacer = pacer;
+        this.server = server;
         this.remaining = remaining;
         password.ifPresent(this::conceal);
     }
@@ -88,7 +94,7 @@ final class RunningCall implements ExternalCall {
     /** Takes note of what the client has thrown, and returns it without secrets: many systems repeat the request in their error. */
     Exception fail(Exception e) {
         if (e instanceof RetryAfterException asked) {
-            pacer.pause(asked.retryAfter());
+            pacer.pause(server, asked.retryAfter());
         }
         String reason = e instanceof ActionRejectedException rejected
                 ? rejected.reason()
@@ -107,6 +113,15 @@ final class RunningCall implements ExternalCall {
         return new ActionRejectedException(reason, message);
     }
 
+    /** Tells whether a write has failed for a reason that would fail each other write too, or forbids it. */
+    static boolean stopsOthers(Exception e) {
+        return e instanceof InterruptedException
+                || e instanceof StaleObservationException
+                || e instanceof LeadershipLostException
+                || (e instanceof ActionRejectedException rejected
+                        && Set.of(MISSING, "TooManyRequests").contains(rejected.reason()));
+    }
+
     static ActionRejectedException refuse(String message) {
         return new ActionRejectedException(MISSING, message);
     }
@@ -120,13 +135,13 @@ final class RunningCall implements ExternalCall {
     @Override
     public Duration beginRequest() throws InterruptedException {
         if (requests++ > 0) {
-            awaitTurn(pacer, queued);
+            awaitTurn();
         }
         return remaining.get();
     }
 
-    static void awaitTurn(CallPacer pacer, Consumer<Duration> queued) throws InterruptedException {
-        if (!pacer.awaitTurn(queued)) {
+    void awaitTurn() throws InterruptedException {
+        if (!pacer.awaitTurn(server, queued)) {
             throw new RetryAfterException(Duration.ZERO, PAUSED);
         }
     }

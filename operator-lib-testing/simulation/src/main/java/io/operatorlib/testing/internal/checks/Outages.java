@@ -65,12 +65,17 @@ public final class Outages {
     }
 
     /** The resources that are new or have another spec after that many edits. */
-    private static List<ObjectKey> findEdited(Stage stage, int edits) {
+    public static List<ObjectKey> findEdited(Stage stage, int edits) {
         List<Phase> phases = stage.scenario.wholeLife().orElseThrow().phases();
         Phase now = phases.get(edits);
         return now.resources().keySet().stream()
                 .filter(id -> edits == 0 || !phases.get(edits - 1).spec(id).equals(now.spec(id)))
                 .toList();
+    }
+
+    /** Whether there are such resources, and all have {@code Ready=True} for their present spec. */
+    public static boolean claimSuccess(Stage stage, List<ObjectKey> resources) {
+        return !resources.isEmpty() && resources.stream().allMatch(id -> claimsSuccess(stage, id));
     }
 
     private static boolean claimsSuccess(Stage stage, ObjectKey id) {
@@ -115,7 +120,7 @@ public final class Outages {
         stage.sim.pass(Stage.SETTLED);
         if (!stage.external().untilAvailable().isZero()) {
             Phase during = Phase.of(stage);
-            boolean claimed = !edited.isEmpty() && edited.stream().allMatch(id -> claimsSuccess(stage, id));
+            boolean claimed = claimSuccess(stage, edited);
             stage.sim.pass(stage.external().untilAvailable());
             stage.sim.pass(stage.external()
                     .untilPolledAgain()

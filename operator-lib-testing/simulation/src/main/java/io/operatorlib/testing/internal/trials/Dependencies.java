@@ -18,6 +18,7 @@ import java.util.Set;
  * @param readsExternal whether it reads an external system through {@code SimPorts}
  * @param asksExternal the same, or by a command in a pod
  * @param polls whether it polls an external system
+ * @param hasSlowObjects whether it writes objects of a simulated kind that is slow
  * @param effectsOfSetup the number of its effects from the setup to the first edit
  */
 public record Dependencies(
@@ -26,6 +27,7 @@ public record Dependencies(
         boolean readsExternal,
         boolean asksExternal,
         boolean polls,
+        boolean hasSlowObjects,
         int effectsOfSetup,
         List<Conversion<?, ?>> conversions) {
 
@@ -87,6 +89,7 @@ public record Dependencies(
                     stage.external().hasReads(),
                     stage.external().wasAsked(),
                     !stage.external().polled().isEmpty(),
+                    stage.external().slowObjects().wereUsed(),
                     effectsOfSetup,
                     SimInternals.Unstable.conversions(stage.cluster));
         }

@@ -40,7 +40,8 @@ public record Phase(
 
         /** Whether the library has stopped the plan, so that a person decides about data. */
         public boolean protectsData() {
-            return reason.equals("SecretLost") || reason.equals("SecretProtected");
+            return List.of("SecretLost", "SecretProtected", "ObjectLost", "ObjectUnknown")
+                    .contains(reason);
         }
 
         /** Whether the library has refused to write an object that is another resource's. */

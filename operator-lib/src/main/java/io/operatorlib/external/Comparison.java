@@ -1,0 +1,89 @@
+package io.operatorlib.external;
+
+import java.util.Objects;
+
+/**
+ * What a listed object needs: nothing, time, or an update. It is the answer of {@link ExternalKind#comparedBy}, and an immutable value.
+ * The first rule that applies decides.
+ *
+ * <pre>{@code
+ * Comparison.asWanted()
+ *         .waitIf(found.state().equals("creating"), "it is being created")
+ *         .updateIf(found.nodes() != wanted.nodes(), "number of nodes")
+ * }</pre>
+ *
+ * <p>The texts appear in conditions, so they must hold no password. Comparisons are equal if the same rule has decided them.
+ */
+public final class Comparison {
+    private static final Comparison AS_WANTED = new Comparison(Need.NOTHING, "");
+
+    enum Need {
+        NOTHING,
+        WAIT,
+        UPDATE
+    }
+
+    private final Need need;
+    private final String text;
+
+    private Comparison(Need need, String text) {
+        this.need = need;
+        this.text = text;
+    }
+
+    /** The answer if no rule applies. */
+    public static Comparison asWanted() {
+        return AS_WANTED;
+    }
+
+    /**
+     * Adds a rule for an object that is busy or not usable. Such an object gets no update and no password, and the plan waits.
+     *
+     * @param why such as the state that the system reports
+     */
+    public Comparison waitIf(boolean applies, String why) {
+        return addRule(applies, Need.WAIT, why);
+    }
+
+    /**
+     * Adds a rule for a difference that {@link ExternalClient#update} removes.
+     *
+     * @param what the setting that differs
+     */
+    public Comparison updateIf(boolean applies, String what) {
+        return addRule(applies, Need.UPDATE, what);
+    }
+
+    private Comparison addRule(boolean applies, Need next, String words) {
+        return applies && need == Need.NOTHING
+                ? new Comparison(next, Objects.requireNonNull(words, "the text of a rule of the comparison is null"))
+                : this;
+    }
+
+    Need need() {
+        return need;
+    }
+
+    String text() {
+        return text;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Comparison comparison && need == comparison.need && text.equals(comparison.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(need, text);
+    }
+
+    @Override
+    public String toString() {
+        return switch (need) {
+            case NOTHING -> "as wanted";
+            case WAIT -> "wait: " + text;
+            case UPDATE -> "update: " + text;
+        };
+    }
+}

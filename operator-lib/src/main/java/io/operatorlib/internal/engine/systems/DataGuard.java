@@ -1,0 +1,115 @@
+package io.operatorlib.internal.engine.systems;
+
+import static io.operatorlib.internal.formats.DataRecords.LISTED;
+import static io.operatorlib.internal.formats.DataRecords.PLANNED;
+
+import com.google.common.base.Utf8;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.markers.RefusedWrite;
+import io.operatorlib.internal.formats.DataRecords;
+import io.operatorlib.internal.kube.Remembered;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides on the objects of a kind that {@linkplain ExternalKind#holdsData holds data}, by the resource's {@link DataRecords}.
+ *
+ * <p><b>Flow.</b> no record → {@code planned}, before the creation → {@code listed}, once a listing shows the object without a reason to
+ * wait → {@code planned}, before the deletion → no record, once pruning finds the object gone.
+ *
+ * <p><b>Guarantees.</b> A missing object with the record {@code listed} is not created, and an object without a record is not pruned.
+ * Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
+ *
+ * @param isActive false for any other kind, and in a cleanup
+ * @param remembered all values of the resource
+ */
+record DataGuard(ExternalKind<?> kind, boolean isActive, DataRecords format, Map<String, String> remembered) {
+    /** Of the 256 KiB that the annotations of an object share, the rest stays free for users and their tools. */
+    private static final int ROOM = 224 * 1024;
+
+    /** Adds the record that a wanted object needs now, unless the resource has it. */
+    void addRecord(String name, boolean isUsable, Map<String, @Nullable String> changes) {
+        if (isActive) {
+            String key = format.keyOf(name);
+            if (isUsable ? !LISTED.equals(remembered.get(key)) : !remembered.containsKey(key)) {
+                changes.put(key, isUsable ? LISTED : PLANNED);
+            }
+        }
+    }
+
+    /** Empty if a missing object may be created. */
+    Optional<RefusedWrite> refuseCreation(String name) {
+        if (!isActive || !LISTED.equals(remembered.get(format.keyOf(name)))) {
+            return Optional.empty();
+        }
+        return Optional.of(new RefusedWrite(
+                "the creation of the " + kind + " " + name,
+                StepRefusedException.OBJECT_LOST,
+                "it has existed, and may have had data: restore it, or remove the annotation "
+                        + Remembered.annotation(format.keyOf(name)) + " from this resource to get an empty one",
+                /* prunes= */ false));
+    }
+
+    boolean mayPrune(String name) {
+        return !isActive || remembered.containsKey(format.keyOf(name));
+    }
+
+    /** @param names those that may not be pruned */
+    RefusedWrite refusePruning(List<String> names) {
+        return new RefusedWrite(
+                "the deletion of the " + kind + " " + names.get(0),
+                StepRefusedException.OBJECT_UNKNOWN,
+                "this resource has no record of it, so it may be newer than a restored resource: add it to the spec, or delete it by hand"
+                        + (names.size() > 1 ? ". The same holds for " + (names.size() - 1) + " more" : ""),
+                /* prunes= */ true);
+    }
+
+    /** The changes before these objects are pruned. They also drop the records of what is neither pruned nor wanted. */
+    Map<String, @Nullable String> planPruning(Collection<String> pruned, Collection<String> wanted) {
+        var changes = new TreeMap<String, @Nullable String>();
+        var kept = new HashSet<String>();
+        if (isActive) {
+            Stream.concat(pruned.stream(), wanted.stream()).map(format::keyOf).forEach(kept::add);
+            pruned.stream()
+                    .map(format::keyOf)
+                    .filter(key -> !PLANNED.equals(remembered.get(key)))
+                    .forEach(key -> changes.put(key, PLANNED));
+        }
+        remembered.keySet().stream()
+                .filter(key -> key.startsWith(format.prefix()) && !kept.contains(key))
+                .forEach(key -> changes.put(key, null));
+        return changes;
+    }
+
+    /** Empty if the resource has room for the records that it lacks. */
+    static Optional<RefusedWrite> refuseOverflow(Collection<String> keys, Map<String, String> annotations) {
+        List<String> added = keys.stream()
+                .map(key -> Remembered.PREFIX + key)
+                .filter(name -> !annotations.containsKey(name))
+                .toList();
+        if (added.isEmpty()) {
+            return Optional.empty();
+        }
+        long used = annotations.entrySet().stream()
+                .mapToLong(each -> each.getKey().length() + (long) Utf8.encodedLength(each.getValue()))
+                .sum();
+        long fitting = Math.max(0, ROOM - used) / (added.get(0).length() + PLANNED.length());
+        if (added.size() <= fitting) {
+            return Optional.empty();
+        }
+        return Optional.of(new RefusedWrite(
+                "the recording of the external objects",
+                StepRefusedException.TOO_MANY_OBJECTS,
+                added.size()
+                        + " further objects hold data, but the annotations of this resource have room for the records of "
+                        + fitting + ": spread the objects over several resources",
+                /* prunes= */ false));
+    }
+}

@@ -1,0 +1,37 @@
+package io.operatorlib.internal.formats;
+
+import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.kube.Remembered;
+
+/**
+ * The stored format of what a resource remembers about the external objects of one kind that holds data: one remembered value for each
+ * object. The keys have a form that all releases hide from the reconciler.
+ *
+ * @param prefix of all keys of the kind
+ * @param owner the resource's key in the system. A copy of the resource with another key has other objects, and so other records
+ */
+public record DataRecords(String prefix, String owner) {
+    /** The object is about to be created or deleted, so it may be missing. */
+    public static final String PLANNED = "planned";
+
+    /** A listing has shown the object without a reason to wait, so it may have data. */
+    public static final String LISTED = "listed";
+
+    private static final String TOPIC = "child.data";
+    private static final int HALF_HASH = 8;
+
+    public static DataRecords of(String system, String kind, String owner) {
+        return new DataRecords(Remembered.hashed(TOPIC, system + " " + kind) + "-", owner);
+    }
+
+    /** It has the whole hash, because half of it would be the same for two of some thousand names too often. */
+    public String keyOf(String name) {
+        String hash = Remembered.hash(new JsonPrimitive(owner + "\n" + name));
+        return prefix + hash.substring(0, HALF_HASH) + "-" + hash.substring(HALF_HASH);
+    }
+
+    /** Tells whether a remembered value is such a record, of any kind. */
+    public static boolean isRecord(String key, String value) {
+        return key.startsWith(TOPIC + "-") && (value.equals(PLANNED) || value.equals(LISTED));
+    }
+}

@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
 class FailedPollTest {
     private record Remote(String text) {}
 
+    private record Quota(int left) {}
+
     private final Apps apps = new Apps();
     private boolean down;
     private int polls;
@@ -122,6 +124,21 @@ class FailedPollTest {
 
         assertThat(apps.reconciled("a")).startsWith("True");
         assertThat(countFailing()).isZero();
+    }
+
+    @Test
+    void theAnswerOfAnotherPollDoesNotHideTheFailure() {
+        apps.start(
+                LatestRules.DEFAULTS,
+                polling()
+                        .polls(Quota.class, Duration.ofHours(1), seen -> {
+                            throw new IOException("503");
+                        })
+                        .reconcile(FailedPollTest::follow));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith("False PollFailed: Poll Quota: 503");
     }
 
     @Test

@@ -17,12 +17,16 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Defaults;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Pods;
@@ -223,7 +227,7 @@ class LaterDefaultsTest {
     }
 
     static Stream<Arguments> drops() {
-        return combine("next job", "job", "plain job", "action", "delete");
+        return combine("next job", "job", "plain job", "action", "delete", "foreground delete");
     }
 
     @ParameterizedTest
@@ -244,6 +248,10 @@ class LaterDefaultsTest {
                                 case "delete" ->
                                     seen.owned(V1PersistentVolumeClaim.class, "a-data")
                                             .map(plan::delete)
+                                            .orElse(plan);
+                                case "foreground delete" ->
+                                    seen.owned(V1PersistentVolumeClaim.class, "a-data")
+                                            .map(data -> plan.delete(data, DeletionPropagation.FOREGROUND))
                                             .orElse(plan);
                                 case "plain job" -> plan.apply(job);
                                 default -> plan.apply(Rollout.of(seen, job));
@@ -352,14 +360,7 @@ class LaterDefaultsTest {
     })
     void aPasswordMustOutliveEachMountedClaim(Defaults defaults, String mounted, String reconciled) {
         apps.start(defaults, controller().reconcile(seen -> {
-            var template = pods("db", "Always");
-            template.getSpec()
-                    .addVolumesItem(new V1Volume()
-                            .name("data")
-                            .persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(mounted)))
-                    .getContainers()
-                    .get(0)
-                    .addEnvItem(Pods.envFromSecret("PASSWORD", "a-login", "password"));
+            var template = mountWithPassword(mounted);
             return plan().generate(mounted.equals("retained") ? login(seen).retained() : login(seen))
                     .apply(claim(seen, "data"))
                     .apply(Resources.deployment(seen.childMeta("db"), Map.of("app", "db"), 1, template));
@@ -368,6 +369,40 @@ class LaterDefaultsTest {
         apps.declare("a", "");
 
         assertThat(apps.reconciled("a")).startsWith(reconciled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Retain, False SecretProtected", "Delete, True"})
+    void aPasswordMustOutliveAMountedClaimThatAnotherStatefulSetLeaves(String whenDeleted, String reconciled) {
+        apps.start(Defaults.V0_4, controller().owns(V1StatefulSet.class).reconcile(seen -> {
+            var store =
+                    Resources.statefulSet(seen.childMeta("store"), Map.of("app", "store"), 1, pods("store", "Always"));
+            store.getSpec()
+                    .addVolumeClaimTemplatesItem(
+                            Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), "1Gi", null))
+                    .persistentVolumeClaimRetentionPolicy(
+                            new V1StatefulSetPersistentVolumeClaimRetentionPolicy().whenDeleted(whenDeleted));
+            var template = mountWithPassword("data-a-store-0");
+            return plan().generate(login(seen))
+                    .apply(store)
+                    .apply(Resources.deployment(seen.childMeta("db"), Map.of("app", "db"), 1, template));
+        }));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith(reconciled);
+    }
+
+    private static V1PodTemplateSpec mountWithPassword(String claim) {
+        var template = pods("db", "Always");
+        template.getSpec()
+                .addVolumesItem(new V1Volume()
+                        .name("data")
+                        .persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(claim)))
+                .getContainers()
+                .get(0)
+                .addEnvItem(Pods.envFromSecret("PASSWORD", "a-login", "password"));
+        return template;
     }
 
     private static Stream<Arguments> combine(String... forms) {

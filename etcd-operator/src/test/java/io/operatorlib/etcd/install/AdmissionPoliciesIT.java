@@ -7,6 +7,7 @@ import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Programs;
 import testsupport.Servers;
@@ -40,11 +42,10 @@ final class AdmissionPoliciesIT {
         kubectl("apply --server-side -f deploy/restore-policy.yaml -f deploy/install.yaml")
                 .successful();
         // the API server loads policies with a delay, and this one was created last
-        while (!kubectl("create --dry-run=server -f", cluster("any", ""))
-                .output()
-                .contains("Warning")) {
-            Thread.sleep(100);
-        }
+        Await.within(Duration.ofMinutes(5)).untilAsserted(() -> {
+            var created = kubectl("create --dry-run=server -f", cluster("any", ""));
+            assertThat(created.output()).contains("Warning");
+        });
     }
 
     @AfterAll

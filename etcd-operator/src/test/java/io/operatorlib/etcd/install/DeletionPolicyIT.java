@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.Programs;
 import testsupport.Releases;
@@ -79,9 +81,9 @@ final class DeletionPolicyIT {
     }
 
     /** The API server reads policies and namespaces from caches. */
-    private static void until(String printed, Path program, Object... arguments) throws Exception {
-        while (!run(program, arguments).output().contains(printed)) {
-            Thread.sleep(100);
-        }
+    private static void until(String printed, Path program, Object... arguments) {
+        Await.within(Duration.ofMinutes(5))
+                .untilAsserted(
+                        () -> assertThat(run(program, arguments).output()).contains(printed));
     }
 }

@@ -13,9 +13,11 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Await;
 import testsupport.Programs;
 
 /** On a real kube-apiserver, the policy warns of pod templates that the operator refuses, and of no others. */
@@ -59,11 +61,11 @@ final class TemplatePolicyIT {
             run(kubectl, at, "wait", "crd", "--all", "--for=condition=Established", "--timeout=5m")
                     .successful();
             Path probe = write(folder, "Cluster", Json.parse("{typo: 1}"));
-            while (!run(kubectl, at, "create", "--dry-run=server", "-f", probe)
-                    .output()
-                    .contains("Warning")) {
-                Thread.sleep(100); // the API server reads policies from a cache
-            }
+            // the API server reads policies from a cache
+            Await.within(Duration.ofMinutes(5)).untilAsserted(() -> {
+                var created = run(kubectl, at, "create", "--dry-run=server", "-f", probe);
+                assertThat(created.output()).contains("Warning");
+            });
             for (String line : CASES.lines().toList()) {
                 String[] cells = line.split(" \\| ?", -1);
                 var template = Json.parse(cells[1]);

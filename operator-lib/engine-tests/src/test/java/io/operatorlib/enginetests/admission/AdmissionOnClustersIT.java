@@ -12,7 +12,6 @@ import io.operatorlib.KubeApis;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.Schedulers;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.http.WebhookClient;
@@ -26,7 +25,6 @@ import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.LocalClusterOptions;
@@ -51,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.yaml.snakeyaml.Yaml;
+import testsupport.Await;
 import testsupport.FreePorts;
 import testsupport.Programs;
 import testsupport.Slow;
@@ -329,10 +328,7 @@ class AdmissionOnClustersIT {
         }
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        Scheduler clock = Schedulers.system();
-        for (long began = clock.nanoTime(); !condition.getAsBoolean(); clock.sleep(Duration.ofMillis(250))) {
-            assertThat(Duration.ofNanos(clock.nanoTime() - began)).as(what).isLessThan(PATIENCE);
-        }
+    private static void await(String what, BooleanSupplier condition) {
+        Await.within(PATIENCE).every(Duration.ofMillis(250)).until(what, condition);
     }
 }

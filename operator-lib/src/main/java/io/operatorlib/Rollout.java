@@ -209,7 +209,12 @@ public final class Rollout {
                 .readyCondition();
     }
 
-    /** The workload as {@link Plan#apply(Rollout)} writes it. A unit test can give it a status, and observe it. */
+    /**
+     * The workload as {@link Plan#apply(Rollout)} writes it. A unit test can give it a status, and observe it.
+     *
+     * <p>A Job gets further annotations in the plan, without which a cleanup replaces the Job. So in a unit test, take a Job from the plan, with
+     * {@code PlannedSteps.objects}.
+     */
     public KubernetesObject desired() {
         var meta = Codec.SHARED.copyModel(V1ObjectMeta.class, desired.getMetadata());
         var annotations = new TreeMap<>(annotations(desired));

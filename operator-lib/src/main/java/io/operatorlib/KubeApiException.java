@@ -1,6 +1,6 @@
 package io.operatorlib;
 
-/** Thrown by an {@link ActionClient} if the API server refuses a request. */
+/** Thrown by an {@link ActionClient} or a {@link ClusterClient} if the API server refuses a request. */
 public final class KubeApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import okhttp3.Call;
@@ -36,12 +38,14 @@ import okhttp3.CipherSuite;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
 import okhttp3.Dispatcher;
+import okhttp3.Interceptor;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import okhttp3.ResponseBody;
 import okio.BufferedSink;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +107,7 @@ public final class ClientJavaKubeApi implements KubeApi {
      * @throws IllegalStateException if there is none, or its settings cannot be used
      */
     public static ClientJavaKubeApi fromEnvironment() {
-        return new ClientJavaKubeApi(discovery().find());
+        return new ClientJavaKubeApi(discovery(UnaryOperator.identity()).find());
     }
 
     /**
@@ -112,14 +116,44 @@ public final class ClientJavaKubeApi implements KubeApi {
      * @throws IllegalStateException if the file does not exist or cannot be used
      */
     public static ClientJavaKubeApi fromKubeconfig(Path file) {
-        return new ClientJavaKubeApi(discovery().of(file));
+        return new ClientJavaKubeApi(discovery(UnaryOperator.identity()).of(file));
     }
 
-    private static ClusterDiscovery discovery() {
+    /**
+     * A client for the current context of a kubeconfig that a user has supplied.
+     *
+     * @throws IllegalStateException if the text needs a program or a file, or cannot be used
+     */
+    public static ClientJavaKubeApi fromUntrustedKubeconfig(String kubeconfig) {
+        return new ClientJavaKubeApi(discovery(client -> client.addInterceptor(ClientJavaKubeApi::guardReply))
+                .ofUntrusted(kubeconfig));
+    }
+
+    /** The user has chosen the server, so its reply must neither fill the heap nor appear in a message. */
+    private static Response guardReply(Interceptor.Chain chain) throws IOException {
+        Response response;
+        try {
+            response = chain.proceed(chain.request());
+        } catch (ProtocolException e) {
+            throw new ProtocolException("the reply is not valid HTTP"); // without the cause, which quotes the reply
+        }
+        if (chain.request().method().equals("GET")) {
+            return response; // the caller reads it as a stream, and decides how much
+        }
+        try (response) {
+            ResponseBody body = response.peekBody(CheckedReplies.MOST_BYTES + 1L);
+            if (body.contentLength() > CheckedReplies.MOST_BYTES) {
+                throw new IOException(CheckedReplies.TOO_LARGE);
+            }
+            return response.newBuilder().body(body).build();
+        }
+    }
+
+    private static ClusterDiscovery discovery(UnaryOperator<OkHttpClient.Builder> further) {
         ThreadPoolExecutor threads = threads();
         Dispatcher dispatcher = dispatcher(threads);
         return ClusterDiscovery.ofProcess(
-                () -> configureClient(new OkHttpClient.Builder(), dispatcher)
+                () -> further.apply(configureClient(new OkHttpClient.Builder(), dispatcher))
                         .connectionSpecs(List.of(preferringChaCha20(), ConnectionSpec.CLEARTEXT)),
                 InstantSource.system(),
                 threads);

@@ -25,24 +25,23 @@ import org.yaml.snakeyaml.reader.ReaderException;
 
 /** Builds the JSON trees of the documents of a YAML text from the events of SnakeYAML's parser. */
 final class YamlDocuments {
-    /** What aliases may add to a text, in characters. A few nested ones can stand for billions of values. */
-    private static final long MAX_ALIASED = 64L << 20;
-
     /** What a value counts besides its text: about its bytes in memory. */
     private static final int VALUE_SIZE = 64;
 
     private static final String TAGS = "tag:yaml.org,2002:";
 
     private final YamlReader rules;
+    private final int mostAliasedMiB;
     private final Parser parser;
     private final Map<String, JsonElement> anchors = new HashMap<>();
     private long aliased;
     private int line = 1;
 
-    YamlDocuments(String text, YamlReader rules) {
+    YamlDocuments(String text, YamlReader rules, int mostAliasedMiB) {
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE); // the reader has checked the size
         this.rules = rules;
+        this.mostAliasedMiB = mostAliasedMiB;
         this.parser = new ParserImpl(new TabScanner(text, options));
     }
 
@@ -109,8 +108,8 @@ final class YamlDocuments {
     private JsonElement copy(JsonElement value, int depth) {
         checkDepth(depth);
         aliased += VALUE_SIZE + (value.isJsonPrimitive() ? value.getAsString().length() : 0);
-        if (aliased > MAX_ALIASED) {
-            throw refused("its aliases stand for more than " + (MAX_ALIASED >> 20) + " MiB");
+        if (aliased > (long) mostAliasedMiB << 20) {
+            throw refused("its aliases stand for more than " + mostAliasedMiB + " MiB");
         }
         if (value instanceof JsonObject object) {
             var members = new JsonObject();

@@ -39,6 +39,9 @@ public record YamlReader(boolean strict, boolean typed) {
     /** Bytes or characters. The dump of a large cluster has about a hundred megabytes. */
     static final int MAX_SIZE = 256 << 20;
 
+    /** What aliases may add to a text. A few nested ones can stand for billions of values. */
+    private static final int MAX_ALIASED_MIB = 64;
+
     /** Schemas of CRDs nest about 40 deep. */
     static final int MAX_DEPTH = 200;
 
@@ -75,22 +78,27 @@ public record YamlReader(boolean strict, boolean typed) {
 
     /** The documents that are not empty. */
     public List<JsonElement> documents(String text) {
-        return documents(text, Integer.MAX_VALUE);
+        return documents(text, Integer.MAX_VALUE, MAX_ALIASED_MIB);
     }
 
     /** The first document that is not empty. What follows it is not read. */
     public Optional<JsonElement> first(String text) {
-        return documents(text, 1).stream().findFirst();
+        return first(text, MAX_ALIASED_MIB);
     }
 
-    private List<JsonElement> documents(String text, int most) {
+    /** The same with another limit for what aliases may add to the text. */
+    public Optional<JsonElement> first(String text, int mostAliasedMiB) {
+        return documents(text, 1, mostAliasedMiB).stream().findFirst();
+    }
+
+    private List<JsonElement> documents(String text, int most, int mostAliasedMiB) {
         checkSize(text.length());
         var documents = new ArrayList<JsonElement>();
         // files that were joined have a byte order mark each
         var json = new JsonDocuments(text.replaceFirst("^\uFEFF", "").replace("\n\uFEFF", "\n"), this);
         add(json::next, documents, most);
         if (documents.size() < most) {
-            add(new YamlDocuments(json.rest(), this)::next, documents, most);
+            add(new YamlDocuments(json.rest(), this, mostAliasedMiB)::next, documents, most);
         }
         return documents;
     }

@@ -89,6 +89,15 @@ public record ClusterDiscovery(
         return connect(config.current());
     }
 
+    /**
+     * The cluster of the current context in a text that a user has supplied.
+     *
+     * @throws IllegalStateException if {@link UntrustedKubeconfig} refuses the text
+     */
+    public Connection ofUntrusted(String kubeconfig) {
+        return connect(UntrustedKubeconfig.read(kubeconfig));
+    }
+
     private static IllegalStateException noContext(Kubeconfig config) {
         return new IllegalStateException("the kubeconfig " + config.source() + " cannot be used: current-context: is "
                 + "missing"

@@ -2,7 +2,6 @@ package io.operatorlib;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.internal.engine.caches.WatchSelector;
 import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.json.Codec;
@@ -89,7 +88,10 @@ public final class ClusterClient {
         if (kind.group().isEmpty() && kind.kind().equals("Secret")) {
             DesiredObject.moveStringData(json);
         }
-        return call(kind, client -> decodeLike(object, client.apply(kind, Json.key(json), json, fieldManager, true)));
+        return call(
+                kind,
+                client -> ObjectCodec.decodeLike(
+                        Codec.SHARED, object, client.apply(kind, Json.key(json), json, fieldManager, true)));
     }
 
     /**
@@ -134,16 +136,5 @@ public final class ClusterClient {
         return ObjectCodec.kindOf(object)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "set apiVersion and kind in the " + object.getClass().getSimpleName()));
-    }
-
-    @SuppressWarnings("unchecked") // each branch makes an object of the given one's class
-    private static <O extends KubernetesObject> O decodeLike(O object, JsonObject json) {
-        if (object instanceof CustomObject<?, ?> custom) {
-            return (O) ObjectCodec.decode(Codec.SHARED, Selection.of(custom.type()), json);
-        }
-        return (O)
-                (object instanceof DynamicKubernetesObject
-                        ? new DynamicKubernetesObject(json)
-                        : Codec.SHARED.decode(object.getClass(), json));
     }
 }

@@ -49,7 +49,7 @@ public final class CheckedReplies implements KubeApi {
                         response.status(),
                         "",
                         what + ": the reply " + response.status()
-                                + " is not a Kubernetes object: check the server's address, and" + " that it serves "
+                                + " is not a Kubernetes object: check the server's address, and that it serves "
                                 + kind.title());
             }
             return new ApiResponse(response.status(), response.headers(), new ByteArrayInputStream(body));

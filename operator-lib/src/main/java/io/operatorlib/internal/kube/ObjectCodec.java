@@ -125,4 +125,16 @@ public final class ObjectCodec {
         var metadata = (V1ObjectMeta) codec.decode(V1ObjectMeta.class, Json.object(json, "metadata"), "metadata");
         return new CustomObject<>(kind, metadata, resource.spec(), resource.status());
     }
+
+    /** Reads the API server's answer to a write as an object of the written one's class. */
+    @SuppressWarnings("unchecked") // each branch makes an object of the given one's class
+    public static <O extends KubernetesObject> O decodeLike(Codec codec, O object, JsonObject json) {
+        if (object instanceof CustomObject<?, ?> custom) {
+            return (O) decode(codec, Selection.of(custom.type()), json);
+        }
+        return (O)
+                (object instanceof DynamicKubernetesObject
+                        ? new DynamicKubernetesObject(json)
+                        : codec.decode(object.getClass(), json));
+    }
 }

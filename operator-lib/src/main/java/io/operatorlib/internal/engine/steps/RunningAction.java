@@ -2,10 +2,8 @@ package io.operatorlib.internal.engine.steps;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.ActionClient;
 import io.operatorlib.ActionContext;
-import io.operatorlib.CustomObject;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.KubeApiException;
 import io.operatorlib.Meta;
@@ -98,7 +96,7 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         ObjectRef target = target(object, json);
         OwnAnnotations.removeCopies(json, resource);
         Owners.checkScope(target, json, resource);
-        return like(object, send(() -> {
+        return ObjectCodec.decodeLike(codec, object, send(() -> {
             writer.complete(attempt, object, target, json, Optional.empty());
             return writer.create(attempt, target, json);
         }));
@@ -113,7 +111,8 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         metadata.addProperty("resourceVersion", Json.resourceVersion(json));
         metadata.addProperty("uid", Json.uid(json));
         patch.add("metadata", metadata);
-        return like(object, send(() -> writer.mergePatch(attempt, target(object, json), patch)));
+        return ObjectCodec.decodeLike(
+                codec, object, send(() -> writer.mergePatch(attempt, target(object, json), patch)));
     }
 
     @Override
@@ -151,17 +150,6 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
                     + (kind.namespaced() ? "a" : "no") + " namespace, not \"" + key + "\"");
         }
         return new ObjectRef(kind, key);
-    }
-
-    @SuppressWarnings("unchecked") // each branch makes an object of the given one's class
-    private <O extends KubernetesObject> O like(O object, JsonObject json) {
-        if (object instanceof CustomObject<?, ?> custom) {
-            return (O) ObjectCodec.decode(codec, Selection.of(custom.type()), json);
-        }
-        return (O)
-                (object instanceof DynamicKubernetesObject
-                        ? new DynamicKubernetesObject(json)
-                        : codec.decode(object.getClass(), json));
     }
 
     private <R> R send(Supplier<R> request) {

@@ -15,7 +15,7 @@ import java.util.Objects;
  * <p>The texts appear in conditions, so they must hold no password. Comparisons are equal if the same rule has decided them.
  */
 public final class Comparison {
-    private static final Comparison AS_WANTED = new Comparison(Need.NOTHING, "");
+    private static final Comparison AS_WANTED = new Comparison(Need.NOTHING, "", /* usable= */ true);
 
     enum Need {
         NOTHING,
@@ -25,10 +25,12 @@ public final class Comparison {
 
     private final Need need;
     private final String text;
+    private final boolean usable;
 
-    private Comparison(Need need, String text) {
+    private Comparison(Need need, String text, boolean usable) {
         this.need = need;
         this.text = text;
+        this.usable = usable;
     }
 
     /** The answer if no rule applies. */
@@ -37,7 +39,8 @@ public final class Comparison {
     }
 
     /**
-     * Adds a rule for an object that is busy or not usable. Such an object gets no update and no password, and the plan waits.
+     * Adds a rule for an object that is busy or not usable. Such an object gets no password, and no update unless an earlier rule asks for
+     * one. The plan waits.
      *
      * @param why such as the state that the system reports
      */
@@ -55,9 +58,20 @@ public final class Comparison {
     }
 
     private Comparison addRule(boolean applies, Need next, String words) {
-        return applies && need == Need.NOTHING
-                ? new Comparison(next, Objects.requireNonNull(words, "the text of a rule of the comparison is null"))
-                : this;
+        if (!applies) {
+            return this;
+        }
+        boolean staysUsable = usable && next != Need.WAIT;
+        return need == Need.NOTHING
+                ? new Comparison(
+                        next,
+                        Objects.requireNonNull(words, "the text of a rule of the comparison is null"),
+                        staysUsable)
+                : new Comparison(need, text, staysUsable);
+    }
+
+    boolean isUsable() {
+        return usable;
     }
 
     Need need() {

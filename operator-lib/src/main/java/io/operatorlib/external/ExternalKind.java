@@ -17,6 +17,8 @@ import java.util.function.Function;
  * static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
  * }</pre>
  *
+ * <p>The comparison and the options count only on the value that {@link ExternalSystem#kind} gets, and not on one in a plan.
+ *
  * @param <D> describes an object; usually a record. It appears in conditions, unless the kind has {@link #comparing} or
  *     {@link #comparedBy}. So it must otherwise hold no password
  */
@@ -60,7 +62,7 @@ public final class ExternalKind<D> {
     }
 
     private static Optional<Difference> requireUpdate(String awaited) {
-        return Optional.of(new Difference(/* waits= */ false, awaited));
+        return Optional.of(new Difference(/* waits= */ false, /* isUsable= */ true, awaited));
     }
 
     /**
@@ -97,8 +99,12 @@ public final class ExternalKind<D> {
                     function.apply(found, wanted), () -> "comparedBy of the kind " + name + " has returned null");
             return switch (answer.need()) {
                 case NOTHING -> Optional.empty();
-                case WAIT -> Optional.of(new Difference(/* waits= */ true, "is usable: " + answer.text()));
-                case UPDATE -> requireUpdate("shows its update: " + answer.text());
+                case WAIT ->
+                    Optional.of(
+                            new Difference(/* waits= */ true, /* isUsable= */ false, "is usable: " + answer.text()));
+                case UPDATE ->
+                    Optional.of(new Difference(
+                            /* waits= */ false, answer.isUsable(), "shows its update: " + answer.text()));
             };
         });
     }

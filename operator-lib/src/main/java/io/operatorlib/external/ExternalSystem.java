@@ -51,8 +51,19 @@ public final class ExternalSystem<S, T> {
         return new ExternalSystem<>(ImmutableSystemSettings.of(resources, name, owner));
     }
 
-    /** Adds a kind. Add one that depends on another kind after that one: a cleanup deletes the last kind first. */
+    /**
+     * Adds a kind. Add one that depends on another kind after that one: a cleanup deletes the last kind first.
+     *
+     * @throws IllegalArgumentException if the system has a kind of this name, and either {@linkplain ExternalKind#holdsData holds data}
+     */
     public <D> ExternalSystem<S, T> kind(ExternalKind<D> kind, ExternalClient<D> client) {
+        for (SystemSettings.KindWithClient<?> other : settings.kinds()) {
+            if (other.kind().toString().equals(kind.toString())
+                    && (kind.hasData() || other.kind().hasData())) {
+                throw new IllegalArgumentException(settings.name() + " has two kinds with the name " + kind
+                        + ", which would erase each other's records of holdsData: give each its own name");
+            }
+        }
         var kinds = new ArrayList<>(settings.kinds());
         kinds.add(new SystemSettings.KindWithClient<>(kind, Objects.requireNonNull(client)));
         return new ExternalSystem<>(settings.withKinds(kinds));

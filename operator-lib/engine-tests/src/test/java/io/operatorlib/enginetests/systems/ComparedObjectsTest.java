@@ -88,6 +88,34 @@ class ComparedObjectsTest {
         awaitReady(cloud);
     }
 
+    @Test
+    void anUnusableObjectGetsItsUpdateBeforeANewPassword() {
+        Cloud cloud = create(COMPARED, /* withPassword= */ true);
+        awaitReady(cloud);
+        cloud.databases().objects().put(NAME, new Database(1, "sunday", "storage-full", ""));
+        awaitStatus(cloud, "is usable: storage-full");
+        cloud.cluster()
+                .patch("/api/v1/namespaces/default/secrets/a-login", "{\"stringData\":{\"password\":\"second\"}}");
+
+        resize(cloud);
+
+        awaitReady(cloud);
+        assertThat(cloud.writes()).containsExactly("create", "set the password of", "update", "set the password of");
+    }
+
+    @Test
+    void aLostObjectThatIsRestoredGetsThePasswordAgain() {
+        Cloud cloud = create(COMPARED.holdsData(), /* withPassword= */ true);
+        awaitReady(cloud);
+        Database backup = cloud.databases().objects().remove(NAME);
+        awaitStatus(cloud, "ObjectLost");
+
+        cloud.databases().objects().put(NAME, backup);
+
+        awaitReady(cloud);
+        assertThat(cloud.writes()).containsExactly("create", "set the password of", "set the password of");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aComparedKindPrintsNoValues(boolean byFunction) {

@@ -4,14 +4,17 @@ import static io.operatorlib.enginetests.systems.Broker.QUEUE;
 import static io.operatorlib.enginetests.systems.Broker.TENANT;
 import static io.operatorlib.enginetests.systems.Broker.TENANTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
 import io.operatorlib.external.ExternalKind;
+import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -249,6 +252,17 @@ class DataObjectsTest {
         broker.settle();
 
         assertThat(broker.queues.objects()).containsOnlyKeys("in");
+    }
+
+    @Test
+    void twoKindsThatWouldShareTheirRecordsAreRefused() {
+        var namesake = ExternalKind.of("queue", Broker.User.class);
+        var system = ExternalSystem.of(TENANT, "example.com/broker", Meta::name);
+
+        assertThatThrownBy(() -> system.kind(QUEUE.holdsData(), broker.queues).kind(namesake, broker.users))
+                .hasMessageContaining("give each its own name");
+        assertThatThrownBy(() -> system.kind(namesake, broker.users).kind(QUEUE.holdsData(), broker.queues))
+                .hasMessageContaining("give each its own name");
     }
 
     /** The keys are stored, so a later release must compute the same. */

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Compares one plan's objects of a kind with their listing, and adds the actions for the differences.
  *
  * <p><b>Guarantees.</b> Only an object that a recent listing shows as the resource's own is changed or deleted. The record of a password
- * is forgotten before its object is created, so a new object always gets the password. An object that waits gets no write but its deletion.
+ * is forgotten when its object is missing, so a new or a restored object always gets the password. An object that waits gets no write but its
+ * deletion. An unusable object gets no password, because a refusal would hold back the update that makes it usable.
  */
 final class KindSteps<S, T, D> {
     /** After a longer time, an object may have been deleted by hand, and another owner may have taken its name. */
@@ -105,13 +106,16 @@ final class KindSteps<S, T, D> {
         Optional<String> password =
                 secret.flatMap(found -> readPassword(found, object.password().orElseThrow()));
         if (!listed.containsKey(name)) {
+            if (remembered.containsKey(keyOfPassword(name))) {
+                steps.add(new Step.Remember(keyOfPassword(name), null));
+            }
             guard.refuseCreation(name)
                     .ifPresentOrElse(
                             refusal -> steps.add(DeprecatedTypes.stepOf(refusal)),
                             () -> create(object, wanted, password, steps));
             return Optional.of(object + " exists");
         }
-        if (password.isPresent() && !waits(object)) {
+        if (password.isPresent() && compare(object).map(Difference::isUsable).orElse(true)) {
             setPassword(name, stamp(secret.orElseThrow(), password.get()), password, steps);
         }
         if (compare(object).isPresent() && !waits(object)) {
@@ -131,9 +135,6 @@ final class KindSteps<S, T, D> {
 
     private void create(ExternalApply object, D wanted, Optional<String> password, List<Step> steps) {
         String name = object.name();
-        if (remembered.containsKey(keyOfPassword(name))) {
-            steps.add(new Step.Remember(keyOfPassword(name), null));
-        }
         writes = true;
         steps.add(DeprecatedTypes.stepOf(new ExternalWrite(
                 "the creation of " + object,

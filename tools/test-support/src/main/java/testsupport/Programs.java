@@ -83,6 +83,11 @@ public final class Programs {
         return find("fake-gcs-server", "gcs-server").get(0);
     }
 
+    /** The program moto_server, an emulator of AWS. */
+    public static Path motoServer() {
+        return find("moto", "moto-server").get(0);
+    }
+
     /** The program prometheus. */
     public static Path prometheus() {
         return find("Prometheus", "prometheus-program", "prometheus").get(0);

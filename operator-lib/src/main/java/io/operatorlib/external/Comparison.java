@@ -70,6 +70,11 @@ public final class Comparison {
                 : new Comparison(need, text, staysUsable);
     }
 
+    Comparison prefix(String start) {
+        return need == Need.NOTHING ? this : new Comparison(need, start + text, usable);
+    }
+
+    /** False if any rule would wait, even after the one that asks for an update. */
     boolean isUsable() {
         return usable;
     }

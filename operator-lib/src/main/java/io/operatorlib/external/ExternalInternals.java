@@ -3,7 +3,6 @@ package io.operatorlib.external;
 import io.operatorlib.Controller;
 import io.operatorlib.internal.InternalApi;
 import io.operatorlib.internal.engine.systems.DeclaredSystems;
-import io.operatorlib.internal.engine.systems.Difference;
 import java.util.Optional;
 
 /**
@@ -20,9 +19,29 @@ public final class ExternalInternals {
         return DeclaredSystems.add(controller, system.settings());
     }
 
-    /** Empty if a listed value is as wanted. */
-    public static <D> Optional<Difference> compare(ExternalKind<D> kind, D found, D wanted) {
+    /** Finds what a listed value needs. */
+    public static <D> Comparison compare(ExternalKind<D> kind, D found, D wanted) {
         return kind.compare(found, wanted);
+    }
+
+    /** Tells whether the object needs time, and no update. */
+    public static boolean waits(Comparison result) {
+        return result.need() == Comparison.Need.WAIT;
+    }
+
+    /** Tells whether the object needs an update. */
+    public static boolean needsUpdate(Comparison result) {
+        return result.need() == Comparison.Need.UPDATE;
+    }
+
+    /** Tells whether no rule would wait. */
+    public static boolean isUsable(Comparison result) {
+        return result.isUsable();
+    }
+
+    /** Completes "waiting until the queue orders"; empty if the object is as wanted. */
+    public static Optional<String> describeAwaited(Comparison result) {
+        return result.need() == Comparison.Need.NOTHING ? Optional.empty() : Optional.of(result.text());
     }
 
     /** See {@link ExternalKind#holdsData}. */

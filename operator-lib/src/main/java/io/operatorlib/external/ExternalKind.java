@@ -1,7 +1,6 @@
 package io.operatorlib.external;
 
 import io.operatorlib.Observed;
-import io.operatorlib.internal.engine.systems.Difference;
 import io.operatorlib.internal.engine.systems.Listing;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,14 +24,14 @@ import java.util.function.Function;
 public final class ExternalKind<D> {
     private final String name;
     private final Class<D> type;
-    private final BiFunction<D, D, Optional<Difference>> comparison;
+    private final BiFunction<D, D, Comparison> comparison;
     private final boolean holdsData;
     private final boolean continuesAfterRefusal;
 
     private ExternalKind(
             String name,
             Class<D> type,
-            BiFunction<D, D, Optional<Difference>> comparison,
+            BiFunction<D, D, Comparison> comparison,
             boolean holdsData,
             boolean continuesAfterRefusal) {
         this.name = name;
@@ -57,12 +56,10 @@ public final class ExternalKind<D> {
                 name, type, ExternalKind::compareWhole, /* holdsData= */ false, /* continuesAfterRefusal= */ false);
     }
 
-    private static <D> Optional<Difference> compareWhole(D found, D wanted) {
-        return found.equals(wanted) ? Optional.empty() : requireUpdate("has changed from " + found + " to " + wanted);
-    }
-
-    private static Optional<Difference> requireUpdate(String awaited) {
-        return Optional.of(new Difference(/* waits= */ false, /* isUsable= */ true, awaited));
+    private static <D> Comparison compareWhole(D found, D wanted) {
+        return found.equals(wanted)
+                ? Comparison.asWanted()
+                : Comparison.asWanted().updateIf(true, "has changed from " + found + " to " + wanted);
     }
 
     /**
@@ -75,9 +72,8 @@ public final class ExternalKind<D> {
      */
     public ExternalKind<D> comparing(Function<D, ?> part) {
         Objects.requireNonNull(part);
-        return withComparison((found, wanted) -> Objects.equals(part.apply(found), part.apply(wanted))
-                ? Optional.empty()
-                : requireUpdate("shows its update"));
+        return withComparison((found, wanted) -> Comparison.asWanted()
+                .updateIf(!Objects.equals(part.apply(found), part.apply(wanted)), "shows its update"));
     }
 
     /**
@@ -97,19 +93,11 @@ public final class ExternalKind<D> {
         return withComparison((found, wanted) -> {
             Comparison answer = Objects.requireNonNull(
                     function.apply(found, wanted), () -> "comparedBy of the kind " + name + " has returned null");
-            return switch (answer.need()) {
-                case NOTHING -> Optional.empty();
-                case WAIT ->
-                    Optional.of(
-                            new Difference(/* waits= */ true, /* isUsable= */ false, "is usable: " + answer.text()));
-                case UPDATE ->
-                    Optional.of(new Difference(
-                            /* waits= */ false, answer.isUsable(), "shows its update: " + answer.text()));
-            };
+            return answer.prefix(answer.need() == Comparison.Need.WAIT ? "is usable: " : "shows its update: ");
         });
     }
 
-    private ExternalKind<D> withComparison(BiFunction<D, D, Optional<Difference>> next) {
+    private ExternalKind<D> withComparison(BiFunction<D, D, Comparison> next) {
         return new ExternalKind<>(name, type, next, holdsData, continuesAfterRefusal);
     }
 
@@ -157,7 +145,8 @@ public final class ExternalKind<D> {
         return type;
     }
 
-    Optional<Difference> compare(D found, D wanted) {
+    /** The text of the result completes "waiting until the queue orders". */
+    Comparison compare(D found, D wanted) {
         return comparison.apply(found, wanted);
     }
 

@@ -5,6 +5,7 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionContext;
 import io.operatorlib.Step;
+import io.operatorlib.external.Comparison;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.compat.DeprecatedTypes;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one plan's objects of a kind with their listing, and adds the actions for the differences.
+ * Compares one plan's objects of a kind with their listing, and adds the actions for the comparisons.
  *
  * <p><b>Guarantees.</b> Only an object that a recent listing shows as the resource's own is changed or deleted. The record of a password
  * is forgotten when its object is missing, so a new or a restored object always gets the password. An object that waits gets no write but its
@@ -51,7 +52,7 @@ final class KindSteps<S, T, D> {
     /** It has a form that all releases hide from the reconciler. */
     private final String prefixOfPasswords;
 
-    private final Map<String, Optional<Difference>> differences = new HashMap<>();
+    private final Map<String, Comparison> comparisons = new HashMap<>();
     private Listing latest;
     private String uneditedVersion = "";
     private boolean writes;
@@ -78,16 +79,15 @@ final class KindSteps<S, T, D> {
     /** Adds the record that a wanted object needs before the plan runs. */
     void addRecord(ExternalApply object, Map<String, @Nullable String> changes) {
         if (guard.isActive()) {
-            guard.addRecord(object.name(), listed.containsKey(object.name()) && !waits(object), changes);
+            guard.addRecord(
+                    object.name(),
+                    listed.containsKey(object.name()) && !ExternalInternals.waits(compare(object)),
+                    changes);
         }
     }
 
-    private boolean waits(ExternalApply object) {
-        return compare(object).filter(Difference::waits).isPresent();
-    }
-
-    private Optional<Difference> compare(ExternalApply object) {
-        return differences.computeIfAbsent(
+    private Comparison compare(ExternalApply object) {
+        return comparisons.computeIfAbsent(
                 object.name(),
                 name -> ExternalInternals.compare(
                         kind,
@@ -115,10 +115,10 @@ final class KindSteps<S, T, D> {
                             () -> create(object, wanted, password, steps));
             return Optional.of(object + " exists");
         }
-        if (password.isPresent() && compare(object).map(Difference::isUsable).orElse(true)) {
+        if (password.isPresent() && ExternalInternals.isUsable(compare(object))) {
             setPassword(name, stamp(secret.orElseThrow(), password.get()), password, steps);
         }
-        if (compare(object).isPresent() && !waits(object)) {
+        if (ExternalInternals.needsUpdate(compare(object))) {
             writes = true;
             steps.add(DeprecatedTypes.stepOf(change(
                     "the update of ",
@@ -130,7 +130,7 @@ final class KindSteps<S, T, D> {
                             context,
                             (client, call) -> client.update(call, name, wanted)))));
         }
-        return compare(object).map(difference -> object + " " + difference.awaited());
+        return ExternalInternals.describeAwaited(compare(object)).map(awaited -> object + " " + awaited);
     }
 
     private void create(ExternalApply object, D wanted, Optional<String> password, List<Step> steps) {

@@ -48,6 +48,11 @@ final class ModelAdapters implements TypeAdapterFactory {
         if (!Adapters.reflective(delegate)) {
             return delegate;
         }
+        TypeAdapter<T> adapter = omitUnset(gson, raw, delegate);
+        return DroppedValues.isDropped(raw) ? DroppedValues.addReport(adapter) : adapter;
+    }
+
+    private <T> TypeAdapter<T> omitUnset(Gson gson, Class<? super T> raw, TypeAdapter<T> delegate) {
         Set<? extends Class<?>> types =
                 com.google.common.reflect.TypeToken.of(raw).getTypes().rawTypes();
         List<Field> all = types.stream()

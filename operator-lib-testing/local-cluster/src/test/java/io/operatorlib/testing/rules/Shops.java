@@ -18,6 +18,7 @@ import io.kubernetes.client.openapi.models.V1PodDisruptionBudgetSpec;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1SecurityContext;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceBackendPort;
 import io.kubernetes.client.openapi.models.V1ServicePort;
@@ -47,6 +48,7 @@ import java.util.Map;
 final class Shops {
     enum Bug {
         NONE,
+        DOUBLE_BRACES,
         INGRESS_TO_TARGET_PORT,
         INGRESS_TO_NO_SERVICE,
         BUDGET_WITHOUT_PODS,
@@ -132,6 +134,7 @@ final class Shops {
                                                 .path("/")
                                                 .pathType("Prefix")
                                                 .backend(new V1IngressBackend().service(backend))))));
+        V1SecurityContext security = bug == Bug.DOUBLE_BRACES ? new V1SecurityContext() {} : new V1SecurityContext();
         var template = new V1PodTemplateSpec()
                 .metadata(new V1ObjectMeta()
                         .labels(versioned)
@@ -146,6 +149,7 @@ final class Shops {
                         .addContainersItem(new V1Container()
                                 .name("shop")
                                 .image("shop:" + seen.spec().version())
+                                .securityContext(security.runAsNonRoot(true))
                                 .addEnvItem(Pods.envFromSecret("TOKEN", name + "-token", "token"))));
         var servers = Rollout.of(
                 seen,

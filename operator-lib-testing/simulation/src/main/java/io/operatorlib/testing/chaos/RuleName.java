@@ -9,6 +9,7 @@ import io.operatorlib.testing.internal.rules.ImmutableFields;
 import io.operatorlib.testing.internal.rules.Judge;
 import io.operatorlib.testing.internal.rules.Links;
 import io.operatorlib.testing.internal.rules.LostStatus;
+import io.operatorlib.testing.internal.rules.LostValues;
 import io.operatorlib.testing.internal.rules.MountedFiles;
 import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
 import io.operatorlib.testing.internal.rules.StartOrder;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 
 /** The checks that {@link Checks#V0_5} adds, each of which judges single runs. Users write their names, so these never change. */
 enum RuleName {
+    LOST_VALUES("it applies to every scenario"),
     LINKS("the operator makes no Ingress and no disruption budget"),
     START_ORDER("no pod runs; add SimulatedWorkloads"),
     IGNORED_FIELDS("the spec has no fields"),
@@ -39,6 +41,7 @@ enum RuleName {
 
     List<Trial> deriveTrials(Survey survey, Edits edits, Judge judge) {
         return switch (this) {
+            case LOST_VALUES -> LostValues.trials(judge);
             case LINKS -> Links.trials(survey, judge);
             case START_ORDER -> StartOrder.trials(survey, judge);
             case IGNORED_FIELDS -> IgnoredFields.trials(edits, judge);

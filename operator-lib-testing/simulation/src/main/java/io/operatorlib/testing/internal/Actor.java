@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.testing.Crashed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,7 +157,7 @@ public final class Actor {
         Throwable uncaught = null;
         try {
             if (!process.crashed()) {
-                body.run();
+                DroppedValues.reportDuring(body, this::noteDropped);
             }
         } catch (Crashed e) {
             uncaught = process.crashed() ? null : e;
@@ -167,6 +168,12 @@ public final class Actor {
         var unused = Thread.interrupted();
         releaseThread.run();
         kernel.end(this, uncaught);
+    }
+
+    private void noteDropped(Class<?> type) {
+        if (process.isOperator()) {
+            kernel.journal().errors().addDropped(type);
+        }
     }
 
     @Override

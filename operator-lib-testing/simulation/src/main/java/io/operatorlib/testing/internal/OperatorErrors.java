@@ -8,8 +8,10 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -30,6 +32,7 @@ public final class OperatorErrors {
     private final GeneratedValues generated;
     private final Map<String, Predicate<Outcome.Failed>> harmless = new HashMap<>();
     private final Map<String, String> immutable = new TreeMap<>();
+    private final Set<Class<?>> dropped = new LinkedHashSet<>();
     private String exception = "";
     private String refusedWrite = "";
     private String refusal = "";
@@ -77,6 +80,15 @@ public final class OperatorErrors {
     /** The API server's reason for each object whose last write would have changed an immutable field. */
     public List<String> listImmutable() {
         return immutable.values().stream().map(this::readMessage).toList();
+    }
+
+    void addDropped(Class<?> type) {
+        dropped.add(type);
+    }
+
+    /** The classes of the values that the codec has written as null. */
+    public List<Class<?>> listDropped() {
+        return List.copyOf(dropped);
     }
 
     private String readMessage(String answer) {

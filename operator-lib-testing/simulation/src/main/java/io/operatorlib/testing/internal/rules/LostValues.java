@@ -1,0 +1,34 @@
+package io.operatorlib.testing.internal.rules;
+
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Trial;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The operator must not write a value that the codec drops: one of an anonymous or local class. */
+public final class LostValues {
+    private LostValues() {}
+
+    /** One run with the setup and all edits. */
+    public static List<Trial> trials(Judge judge) {
+        return List.of(new Trial("none", stage -> stage.play(() -> stage.requireNo(judge.describeFirst(check(stage))))));
+    }
+
+    private static Stream<Violation> check(Stage stage) {
+        return SimInternals.Unstable.journal(stage.sim).errors().listDropped().stream()
+                .map(LostValues::describe);
+    }
+
+    private static Violation describe(Class<?> type) {
+        String name = (type.isAnonymousClass() ? type.getSuperclass() : type).getSimpleName();
+        Method method = type.getEnclosingMethod();
+        return new Violation(
+                name,
+                "a " + name + " of the " + (type.isAnonymousClass() ? "anonymous" : "local") + " class "
+                        + type.getName() + (method == null ? "" : " in " + method.getName() + "()")
+                        + " is written as null, so Kubernetes never gets that value: a probe is missing, or a claim becomes an emptyDir",
+                "use chained setters instead of double braces, or declare the class outside the method. In a pod template, that restarts running pods");
+    }
+}

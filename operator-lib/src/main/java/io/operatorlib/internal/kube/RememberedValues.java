@@ -37,23 +37,28 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
 
     /** Reads the annotations alone. */
     public static RememberedValues of(ResourceKey resource, Map<String, String> annotations) {
+        return of(resource, annotations, parse(annotations.getOrDefault(HEADER, "")));
+    }
+
+    private static RememberedValues of(ResourceKey resource, Map<String, String> annotations, JsonObject header) {
         var values = new TreeMap<String, String>();
         annotations.forEach((name, value) -> {
             if (name.startsWith(Remembered.PREFIX)) {
                 values.put(name.substring(Remembered.PREFIX.length()), value);
             }
         });
-        return withHeader(values, parse(annotations.getOrDefault(HEADER, "")), resource);
+        return withHeader(values, header, resource);
     }
 
     /** Reads the annotations and the copy. */
     public static RememberedValues of(JsonObject resource) {
         Map<String, String> annotations = texts(Json.object(resource, "metadata", "annotations"));
-        RememberedValues annotated = of(Json.key(resource), annotations);
-        if (!isBehindCopy(resource)) {
+        JsonObject header = readHeader(resource);
+        JsonObject copy = parse(storedCopy(resource));
+        RememberedValues annotated = of(Json.key(resource), annotations, header);
+        if (!isBehind(header, copy)) {
             return annotated;
         }
-        JsonObject copy = parse(storedCopy(resource));
         NavigableMap<String, String> values = texts(Json.object(copy, "values"));
         if (!annotations.containsKey(HEADER)) {
             annotated.values.forEach(values::putIfAbsent);
@@ -89,11 +94,13 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
 
     /** Tells whether a resource has a copy that its annotations do not reflect. An export that is applied again brings its header back. */
     private static boolean isBehindCopy(JsonObject resource) {
-        JsonObject copy = parse(storedCopy(resource));
+        return isBehind(readHeader(resource), parse(storedCopy(resource)));
+    }
+
+    private static boolean isBehind(JsonObject header, JsonObject copy) {
         if (!(copy.get("values") instanceof JsonObject copied)) {
             return false;
         }
-        JsonObject header = readHeader(resource);
         return !Remembered.hash(copied).equals(Json.text(header, "copy"))
                 || !Json.text(copy, "name").equals(Json.text(header, "name"))
                 || !Json.text(copy, "uid").equals(Json.text(header, "uid"));

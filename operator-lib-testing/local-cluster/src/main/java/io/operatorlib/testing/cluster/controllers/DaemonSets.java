@@ -26,7 +26,7 @@ import java.util.Optional;
  * <p><b>Limits.</b> Taints and node affinity are not followed; a surge is not supported.
  */
 final class DaemonSets {
-    private final Codec codec = new Codec();
+    private final Codec codec = Codec.SHARED;
 
     Controller<V1DaemonSetSpec, V1DaemonSetStatus> controller() {
         Kind<V1DaemonSetSpec, V1DaemonSetStatus> kind = Kind.builtIn(V1DaemonSet.class);

@@ -41,7 +41,7 @@ final class Deployments {
 
     private static final String QUARTER = "25%";
 
-    private final Codec codec = new Codec();
+    private final Codec codec = Codec.SHARED;
 
     Controller<V1DeploymentSpec, V1DeploymentStatus> controller() {
         Kind<V1DeploymentSpec, V1DeploymentStatus> kind = Kind.builtIn(V1Deployment.class);

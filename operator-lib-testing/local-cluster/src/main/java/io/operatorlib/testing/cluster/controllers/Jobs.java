@@ -43,7 +43,7 @@ final class Jobs {
 
     private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(10);
 
-    private final Codec codec = new Codec();
+    private final Codec codec = Codec.SHARED;
 
     Controller<V1JobSpec, V1JobStatus> controller() {
         Kind<V1JobSpec, V1JobStatus> kind = Kind.builtIn(V1Job.class);

@@ -23,7 +23,7 @@ final class Revisions {
     /** The label that names a pod's revision. */
     static final String LABEL = "controller-revision-hash";
 
-    private final Codec codec = new Codec();
+    private final Codec codec = Codec.SHARED;
 
     /**
      * The state of a set's revisions.

@@ -75,6 +75,11 @@ class RulesTest {
     }
 
     @Test
+    void aBudgetMaySelectNoPodIfEachPodHasAnother() throws Throwable {
+        Shops.run(Checks.V0_5, "links", Shops.scenario(Bug.SPARE_BUDGET));
+    }
+
+    @Test
     void aRuleAlsoJudgesAnEditThatAnotherRuleHasRun() throws Throwable {
         List<DynamicTest> tests =
                 Checks.V0_5.tests(Shops.scenario(Bug.NO_CONFIG_HASH)).toList();

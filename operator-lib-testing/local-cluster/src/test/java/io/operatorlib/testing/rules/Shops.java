@@ -52,6 +52,7 @@ final class Shops {
         INGRESS_TO_TARGET_PORT,
         INGRESS_TO_NO_SERVICE,
         BUDGET_WITHOUT_PODS,
+        SPARE_BUDGET,
         LATE_CONFIG,
         LATE_SERVICE,
         IGNORES_DEBUG,
@@ -176,6 +177,11 @@ final class Shops {
             case LATE_SERVICE -> plan.apply(config).applyAndWait(servers).apply(service);
             default -> plan.apply(config).apply(service).applyAndWait(servers);
         };
+        if (bug == Bug.SPARE_BUDGET) {
+            plan = plan.apply(new V1PodDisruptionBudget()
+                    .metadata(seen.childMeta("spare"))
+                    .spec(new V1PodDisruptionBudgetSpec().selector(new V1LabelSelector().putMatchLabelsItem("part", "off"))));
+        }
         return plan.apply(budget).apply(ingress);
     }
 }

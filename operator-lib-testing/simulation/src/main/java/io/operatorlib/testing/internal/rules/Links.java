@@ -80,12 +80,23 @@ public final class Links {
         var pods = new TreeMap<>(PodTemplates.in(phase));
         phase.pods().forEach(id -> pods.put(id, stage.history.get(id).orElseThrow()));
         pods.keySet().removeIf(id -> !id.namespace().equals(budget.namespace()));
-        var selector = LabelSelector.of(Json.object(spec, "selector"));
-        return pods.isEmpty() || (spec.has("selector") && pods.values().stream().anyMatch(selector::matches))
+        List<JsonObject> budgets = phase.children().entrySet().stream()
+                .filter(other -> other.getKey().resource().equals(BUDGETS)
+                        && other.getKey().namespace().equals(budget.namespace()))
+                .map(other -> Json.object(other.getValue(), "spec"))
+                .toList();
+        // if every pod has a budget, this one is for a part that is off
+        return pods.values().stream().anyMatch(pod -> selects(spec, pod))
+                        || pods.values().stream().allMatch(pod -> budgets.stream().anyMatch(one -> selects(one, pod)))
                 ? Stream.empty()
                 : Stream.of(new Violation(
                         budget,
                         budget + " selects no pod, so a drain of nodes can evict all pods at once",
                         "give the budget the selector of its workload"));
+    }
+
+    private static boolean selects(JsonObject budget, JsonObject pod) {
+        return budget.has("selector")
+                && LabelSelector.of(Json.object(budget, "selector")).matches(pod);
     }
 }

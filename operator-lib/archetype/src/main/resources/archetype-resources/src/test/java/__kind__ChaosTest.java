@@ -14,7 +14,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 class ${kind}ChaosTest {
-    /** Each check derives its runs from the scenario. Give the scenario an edit for each field that you add to the spec. */
+    /**
+     * Each check derives its runs from the scenario, and tries each field that example.yaml sets. The longest checks take a sample;
+     * for all their runs: mvn test -Doperatorlib.sim.every=1
+     */
     @TestFactory
     Stream<DynamicTest> thePageHasTheTitleInTheEnd() {
         var scenario = ChaosScenario.ofOperator("${artifactId}", ${kind}Operator::operator)
@@ -23,8 +26,9 @@ class ${kind}ChaosTest {
                 .given(Path.of("example.yaml"))
                 .edit("change the title", KIND, "hello", spec -> new ${kind}Spec("Good morning", spec.page()))
                 .edit("change it back", KIND, "hello", spec -> new ${kind}Spec("Hello", spec.page()))
+                .eventually("the resource is ready", cluster -> cluster.isReady(KIND, "hello"))
                 .eventually("the page has the title", ${kind}ChaosTest::hasTheTitle);
-        return Checks.V0_4.tests(scenario); // a test for each check: crashes, outages, deletions, neighbours and more
+        return Checks.V0_5.tests(scenario); // a test for each check: crashes, outages, deletions, neighbours and more
     }
 
     private static boolean hasTheTitle(SimCluster cluster) {

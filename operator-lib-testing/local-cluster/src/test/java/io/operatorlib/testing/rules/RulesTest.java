@@ -108,7 +108,8 @@ class RulesTest {
     void anExemptionNeedsARuleAndAReason() {
         var scenario = Shops.scenario(Bug.NONE);
 
-        assertThatThrownBy(() -> scenario.exempt("outages", "*", "intended")).hasMessageContaining("only " + RULES);
+        assertThatThrownBy(() -> scenario.exempt("outages", "*", "intended"))
+                .hasMessageContaining("only [" + String.join(", ", RULES) + ", busyObjects]");
         assertThatThrownBy(() -> scenario.exempt("links", "*", " ")).hasMessageContaining("give the reason");
     }
 

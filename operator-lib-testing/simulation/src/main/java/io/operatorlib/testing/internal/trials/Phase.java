@@ -40,8 +40,7 @@ public record Phase(
 
         /** Whether the library has stopped the plan, so that a person decides about data. */
         public boolean protectsData() {
-            return List.of("SecretLost", "SecretProtected", "ObjectLost", "ObjectUnknown")
-                    .contains(reason);
+            return reason.equals("SecretLost") || reason.equals("SecretProtected");
         }
 
         /** Whether the library has refused to write an object that is another resource's. */

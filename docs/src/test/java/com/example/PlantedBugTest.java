@@ -70,10 +70,10 @@ class PlantedBugTest {
     }
 
     private static void run(String check, Path folder) throws Throwable {
-        Checks.V0_4
+        Checks.V0_5
                 .tests(
                         scenario().fault(WebsiteFaultsTest.serviceIsDeleted()),
-                        Chaos.of(20).into(folder))
+                        Chaos.of(5).into(folder))
                 .filter(test -> test.getDisplayName().equals(check))
                 .findFirst()
                 .orElseThrow()

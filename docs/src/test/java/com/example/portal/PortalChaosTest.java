@@ -30,7 +30,8 @@ class PortalChaosTest {
     private static ChaosScenario<World> withPortal(String name) {
         return ChaosScenario.ofFixture(name, World::in, World::cluster)
                 .given(World.TLS)
-                .given(World.PORTAL);
+                .given(World.PORTAL)
+                .exempt("ignoredFields", "spec.monitoring.interval", "monitoring is off");
     }
 
     // region portal-chaos
@@ -43,7 +44,7 @@ class PortalChaosTest {
                 .invariant("the TLS Secret and one password", world -> world.made("secrets") <= 2)
                 .eventually("the Portal is as desired", PortalChaosTest::portalIsAsDesired);
         var lostService = Fault.deletion(World::cluster, "/api/v1/namespaces/default/services");
-        return Checks.V0_4.tests(scenario.fault(lostService), SAMPLE);
+        return Checks.V0_5.tests(scenario.fault(lostService), SAMPLE);
     }
     // endregion
 
@@ -67,7 +68,7 @@ class PortalChaosTest {
                 .edit("delete", world -> world.cluster().delete(ACME))
                 .invariant("one import", world -> world.made("jobs.batch") <= 1)
                 .eventually("the tenant is as desired", PortalChaosTest::tenantIsAsDesired);
-        return Checks.V0_4.tests(scenario, SAMPLE);
+        return Checks.V0_5.tests(scenario, SAMPLE);
     }
 
     private static boolean tenantIsAsDesired(World world) {

@@ -22,10 +22,11 @@ class QueueChaosTest {
                         "queue", () -> QueueOperator.withAdmission(QueueOperator.operator(() -> "token")))
                 .given(QUEUE, "orders", new QueueSpec(2, null))
                 .edit("grow", QUEUE, "orders", spec -> new QueueSpec(3, spec.topic()))
+                .exempt("ignoredFields", "spec.*", "only the webhooks of this example read the spec")
                 .eventually(
                         "the token is stored",
                         cluster -> cluster.get(V1Secret.class, "orders-token").isPresent());
-        return Checks.V0_4.tests(
+        return Checks.V0_5.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

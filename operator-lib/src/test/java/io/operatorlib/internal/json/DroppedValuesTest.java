@@ -49,8 +49,8 @@ class DroppedValuesTest {
         record Limits(Map<String, Object> values) {}
         var values = new HashMap<String, Object>(Map.of("a", 1)) {};
 
-        assertThat(listDropped(
-                        () -> assertThat(Codec.SHARED.encode(new Limits(values))).hasToString("{\"values\":{\"a\":1}}")))
+        assertThat(listDropped(() ->
+                        assertThat(Codec.SHARED.encode(new Limits(values))).hasToString("{\"values\":{\"a\":1}}")))
                 .isEmpty();
     }
 

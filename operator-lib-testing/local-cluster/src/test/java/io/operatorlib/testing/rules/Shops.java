@@ -180,7 +180,8 @@ final class Shops {
         if (bug == Bug.SPARE_BUDGET) {
             plan = plan.apply(new V1PodDisruptionBudget()
                     .metadata(seen.childMeta("spare"))
-                    .spec(new V1PodDisruptionBudgetSpec().selector(new V1LabelSelector().putMatchLabelsItem("part", "off"))));
+                    .spec(new V1PodDisruptionBudgetSpec()
+                            .selector(new V1LabelSelector().putMatchLabelsItem("part", "off"))));
         }
         return plan.apply(budget).apply(ingress);
     }

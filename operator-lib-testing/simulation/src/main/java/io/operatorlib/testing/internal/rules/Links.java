@@ -87,7 +87,8 @@ public final class Links {
                 .toList();
         // if every pod has a budget, this one is for a part that is off
         return pods.values().stream().anyMatch(pod -> selects(spec, pod))
-                        || pods.values().stream().allMatch(pod -> budgets.stream().anyMatch(one -> selects(one, pod)))
+                        || pods.values().stream()
+                                .allMatch(pod -> budgets.stream().anyMatch(one -> selects(one, pod)))
                 ? Stream.empty()
                 : Stream.of(new Violation(
                         budget,

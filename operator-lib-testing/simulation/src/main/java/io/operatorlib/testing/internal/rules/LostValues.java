@@ -13,7 +13,8 @@ public final class LostValues {
 
     /** One run with the setup and all edits. */
     public static List<Trial> trials(Judge judge) {
-        return List.of(new Trial("none", stage -> stage.play(() -> stage.requireNo(judge.describeFirst(check(stage))))));
+        return List.of(new Trial(
+                "none", stage -> stage.play(() -> stage.requireNo(judge.describeFirst(check(stage))))));
     }
 
     private static Stream<Violation> check(Stage stage) {

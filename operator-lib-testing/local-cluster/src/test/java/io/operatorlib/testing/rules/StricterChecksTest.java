@@ -11,15 +11,21 @@ import io.kubernetes.client.openapi.models.V1IngressRule;
 import io.kubernetes.client.openapi.models.V1IngressSpec;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.CommandResult;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.ExternalAction;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Plan;
 import io.operatorlib.PodCommand;
+import io.operatorlib.Pods;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -33,6 +39,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -200,5 +207,31 @@ class StricterChecksTest {
         assertThatThrownBy(() -> Shops.run(
                         Checks.V0_5, "freshStarts", scenario.edit("upgrade", SHOP, "a", spec -> new Spec("2", true))))
                 .hasMessageContaining("containers[0].image");
+    }
+
+    @Test
+    void theClaimsThatASecretWasFirstUsedWithAreNotComparedWithAFreshStart() throws Throwable {
+        var controller = Controller.of(SHOP).owns(V1Secret.class).owns(V1StatefulSet.class);
+        var scenario = withWorkloads(controller.reconcile(seen -> {
+            var container = new V1Container()
+                    .name("store")
+                    .image("store")
+                    .addEnvItem(Pods.envFromSecret("PASSWORD", "a-login", "password"));
+            var set = Resources.statefulSet(
+                    seen.childMeta("store"),
+                    Map.of("app", "store"),
+                    Integer.parseInt(seen.spec().version()),
+                    new V1PodTemplateSpec().spec(new V1PodSpec().addContainersItem(container)));
+            set.getSpec()
+                    .addVolumeClaimTemplatesItem(
+                            Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), "1Gi", null));
+            return Plan.of(new Status(true))
+                    .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
+                            .password("password")
+                            .retained())
+                    .apply(set);
+        }));
+
+        Shops.run(Checks.V0_5, "freshStarts", scenario.edit("grow", SHOP, "a", spec -> new Spec("2", false)));
     }
 }

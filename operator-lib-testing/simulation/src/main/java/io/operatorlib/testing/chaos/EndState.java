@@ -220,6 +220,8 @@ record EndState(
     private static boolean isRemembered(String path) {
         return path.startsWith("status.conditions[" + RememberedValues.CONDITION + "]")
                 || path.startsWith(ANNOTATIONS + Remembered.MARK_PREFIX)
+                // lists the claims that a StatefulSet had when its Secret was first used
+                || path.equals(ANNOTATIONS + "operatorlib.io/used-with")
                 || (path.startsWith(ANNOTATIONS)
                         && RememberedValues.isAnnotation(path.substring(ANNOTATIONS.length())));
     }

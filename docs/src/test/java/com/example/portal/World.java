@@ -45,6 +45,13 @@ record World(SimCluster cluster, Map<String, String> tenants) {
         var world = new World(cluster, new TreeMap<>());
         cluster.operator(ports -> PortalOperator.operator(new SimulatedTenants(world.tenants, ports))
                 .start(ports.environment()));
+        cluster.server().observe(request -> {
+            if (request.resource().equals("portals") && request.verb().equals("delete") && request.changed()) {
+                // a Portal holds its tenants
+                String portal = request.namespace() + "/" + request.name() + "/";
+                world.tenants.keySet().removeIf(tenant -> tenant.startsWith(portal));
+            }
+        });
         SimulatedWorkloads.addTo(cluster, pod -> pod.toString().contains("broken"));
         return world;
     }

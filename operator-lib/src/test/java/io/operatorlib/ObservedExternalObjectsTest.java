@@ -35,6 +35,16 @@ class ObservedExternalObjectsTest {
     }
 
     @Test
+    void aKindThatIsNotSuppliedWithAResourceIsRefusedWithTheRightCalls() {
+        var seen = Observed.of(TENANT, tenant.build().resource()).build();
+
+        assertThatThrownBy(() -> QUEUE.find(seen, "orders"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("Queue", ".externalObjects(", ".manages(")
+                .hasMessageNotContaining(".polls(");
+    }
+
+    @Test
     void anObjectThatIsSuppliedAsPolledStateIsRefusedWithTheRightCall() {
         var seen = tenant.externalState(Queue.class, ExternalState.known(new Queue(3)))
                 .build();

@@ -11,6 +11,9 @@ import java.util.Optional;
 
 /** The objects of one kind and one resource, by their names. It is polled under the class of their values, and equals any equal map. */
 public final class Listing extends ForwardingMap<String, Object> {
+    private static final String ADVICE =
+            ": use .externalObjects(kind, objects) in a unit test, and .manages(...) in a controller";
+
     private final NavigableMap<String, Object> objects;
     private final long ended;
     private final Optional<Map<String, String>> credentials;
@@ -28,15 +31,19 @@ public final class Listing extends ForwardingMap<String, Object> {
 
     /** Empty if the listing is unknown. */
     public static Optional<Listing> of(Observed<?, ?> seen, ExternalKind<?> kind) {
-        ExternalState<?> state = seen.externalState(kind.type());
+        ExternalState<?> state;
+        try {
+            state = seen.externalState(kind.type());
+        } catch (IllegalArgumentException e) { // its advice is for polled state
+            throw new IllegalArgumentException(
+                    "the observation has no external objects of " + kind.type().getSimpleName() + ADVICE, e);
+        }
         return state.known().map(value -> {
             if (value instanceof Listing listing) {
                 return listing;
             }
-            throw new IllegalArgumentException(
-                    "the observation has " + kind.type().getSimpleName()
-                            + " as polled state, not as external objects: use .externalObjects(kind, objects) in a unit test,"
-                            + " and .manages(...) in a controller");
+            throw new IllegalArgumentException("the observation has "
+                    + kind.type().getSimpleName() + " as polled state, not as external objects" + ADVICE);
         });
     }
 

@@ -30,7 +30,7 @@ public final class IgnoredFields {
                         new Violation(
                                 edit.subject(),
                                 edit + " changes nothing, so a user who sets that field gets no effect and no error",
-                                "use the field, or make it immutable. If it belongs to a part that is off, turn that part on in the scenario"));
+                                "use the field, or make it immutable. If it belongs to a part that is off, turn that part on in the first spec that has the field"));
     }
 
     /** Leaves out what follows any edit. */

@@ -48,6 +48,7 @@ class RulesTest {
             mountedFiles       | NO_CONFIG_HASH         | configmaps/a-config           | restarts no pod
             lostStatus         | STATUS_AS_MEMORY       | Perform Announce[]            | does that work again
             regeneratedSecrets | NO_SECRET_HASH         | secrets/a-token               | reach no pod
+            regeneratedSecrets | WORKER_WITHOUT_HASH    | secrets/a-token               | no pod of deployments.apps default/a-worker
             """;
 
     @ParameterizedTest
@@ -77,6 +78,11 @@ class RulesTest {
     @Test
     void aBudgetMaySelectNoPodIfEachPodHasAnother() throws Throwable {
         Shops.run(Checks.V0_5, "links", Shops.scenario(Bug.SPARE_BUDGET));
+    }
+
+    @Test
+    void aReaderOfAnUnchangedKeyNeedsNoRestart() throws Throwable {
+        Shops.run(Checks.V0_5, "regeneratedSecrets", Shops.scenario(Bug.WORKER_READS_FIXED_KEY));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ConfigMapVolumeSource;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1HTTPIngressPath;
 import io.kubernetes.client.openapi.models.V1HTTPIngressRuleValue;
 import io.kubernetes.client.openapi.models.V1Ingress;
@@ -60,6 +61,8 @@ final class Shops {
         VERSION_IN_SERVICE,
         NO_CONFIG_HASH,
         NO_SECRET_HASH,
+        WORKER_WITHOUT_HASH,
+        WORKER_READS_FIXED_KEY,
         STATUS_AS_MEMORY
     }
 
@@ -79,6 +82,7 @@ final class Shops {
                 .owns(V1Secret.class)
                 .owns(V1Service.class)
                 .owns(V1StatefulSet.class)
+                .owns(V1Deployment.class)
                 .owns(V1Ingress.class)
                 .owns(V1PodDisruptionBudget.class)
                 .handles(Announce.class, (action, seen, context) -> {})
@@ -168,9 +172,8 @@ final class Shops {
         } else if (seen.status().isEmpty()) {
             plan = plan.run(new Announce());
         }
-        plan = plan.generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("token")))
-                        .password("token")
-                        .renewable())
+        var secret = new V1Secret().metadata(seen.childMeta("token")).putStringDataItem("user", "shop");
+        plan = plan.generate(GeneratedSecret.of(secret).password("token").renewable())
                 .waitUntil(!seen.owned(V1Secret.class).isEmpty(), "the token");
         plan = switch (bug) {
             case LATE_CONFIG -> plan.apply(service).applyAndWait(servers).apply(config);
@@ -183,6 +186,20 @@ final class Shops {
                     .spec(new V1PodDisruptionBudgetSpec()
                             .selector(new V1LabelSelector().putMatchLabelsItem("part", "off"))));
         }
+        if (bug == Bug.WORKER_WITHOUT_HASH || bug == Bug.WORKER_READS_FIXED_KEY) {
+            plan = plan.apply(buildWorker(seen, bug == Bug.WORKER_WITHOUT_HASH ? "token" : "user"));
+        }
         return plan.apply(budget).apply(ingress);
+    }
+
+    /** A second reader of the Secret, which no change of the Secret restarts. */
+    private static V1Deployment buildWorker(Observed<Spec, Status> seen, String key) {
+        String name = seen.meta().name();
+        var container = new V1Container()
+                .name("worker")
+                .image("worker:1")
+                .addEnvItem(Pods.envFromSecret("LOGIN", name + "-token", key));
+        var template = new V1PodTemplateSpec().spec(new V1PodSpec().addContainersItem(container));
+        return Resources.deployment(seen.childMeta("worker"), Map.of("worker", name), 1, template);
     }
 }

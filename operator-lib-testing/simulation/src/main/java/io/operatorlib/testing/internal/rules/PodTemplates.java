@@ -7,8 +7,10 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.checks.Wiring;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads pods and pod templates, which have the same form. */
@@ -29,7 +31,13 @@ final class PodTemplates {
     }
 
     /** A ConfigMap or a Secret, with the part of a pod that names it. */
-    record Source(ObjectKey id, JsonObject reference) {}
+    record Source(ObjectKey id, JsonObject reference) {
+        /** Whether the pod gets one of these keys. A reference that names no key gives it all keys. */
+        boolean reads(Predicate<String> keys) {
+            List<JsonObject> named = reference.has("key") ? List.of(reference) : Json.objects(reference, "items");
+            return named.isEmpty() || named.stream().anyMatch(item -> keys.test(Json.text(item, "key")));
+        }
+    }
 
     /** The ConfigMaps and Secrets that a part of a pod's spec names. */
     static Stream<Source> findSources(String namespace, JsonElement part) {

@@ -10,11 +10,13 @@ import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** If a deleted Secret returns with other values, an action, a Job, a restart of its pods or another condition must follow. */
+/** If a deleted Secret returns with other values, an action, a Job, a restart of each of their readers or another condition must follow. */
 public final class RegeneratedSecrets {
     private RegeneratedSecrets() {}
 
@@ -25,7 +27,9 @@ public final class RegeneratedSecrets {
             phase.children().keySet().stream()
                     .filter(id -> id.isSecret()
                             && (!phase.work().calls().isEmpty()
-                                    || listReaders(phase, id).findAny().isPresent()))
+                                    || listReaders(phase, id, any -> true)
+                                            .findAny()
+                                            .isPresent()))
                     .forEach(id -> earliest.putIfAbsent(id, phase));
         }
         var trials = new ArrayList<Trial>();
@@ -40,29 +44,41 @@ public final class RegeneratedSecrets {
         return trials;
     }
 
-    private static Stream<ObjectKey> listReaders(Phase phase, ObjectKey secret) {
+    /** The workloads and pods that name one of these keys of the Secret, or no single key. */
+    private static Stream<ObjectKey> listReaders(Phase phase, ObjectKey secret, Predicate<String> keys) {
         return PodTemplates.in(phase).entrySet().stream()
                 .filter(pod -> PodTemplates.findSources(pod.getKey().namespace(), Json.object(pod.getValue(), "spec"))
-                        .anyMatch(source -> source.id().equals(secret)))
+                        .filter(source -> source.id().equals(secret))
+                        .anyMatch(source -> source.reads(keys)))
                 .map(Map.Entry::getKey);
     }
 
     private static Stream<Violation> check(ObjectKey secret, Reaction reaction) {
         JsonObject old = reaction.before().children().get(secret);
         JsonObject now = reaction.after().children().get(secret);
-        boolean regenerated =
-                old != null && now != null && !Json.object(old, "data").equals(Json.object(now, "data"));
-        boolean followed = reaction.acted()
+        if (old == null || now == null) {
+            return Stream.empty();
+        }
+        Set<String> changed =
+                Json.diff(Json.object(old, "data"), Json.object(now, "data")).keySet();
+        if (changed.isEmpty()
+                || reaction.acted()
                 || reaction.isReported()
-                || reaction.work().find(ObjectKey::isJob).isPresent()
-                || listReaders(reaction.before(), secret).anyMatch(reaction::restarts);
-        return regenerated && !followed
-                ? Stream.of(
-                        new Violation(
-                                secret,
-                                secret
-                                        + " returns with new values that reach no pod and no external system, so a client that uses them is refused",
-                                "put Resources.contentHash of the Secret into the pod template, or send the value again, as Plan.applyWithPassword does"))
-                : Stream.empty();
+                || reaction.work().find(ObjectKey::isJob).isPresent()) {
+            return Stream.empty();
+        }
+        if (listReaders(reaction.before(), secret, any -> true).noneMatch(reaction::restarts)) {
+            return Stream.of(describe(secret, "no pod and no external system"));
+        }
+        return listReaders(reaction.before(), secret, changed::contains)
+                .filter(reader -> !reaction.restarts(reader))
+                .map(reader -> describe(secret, "no pod of " + reader));
+    }
+
+    private static Violation describe(ObjectKey secret, String unreached) {
+        return new Violation(
+                secret,
+                secret + " returns with new values that reach " + unreached + ", so a client that uses them is refused",
+                "put Resources.contentHash of the Secret into the pod template, or send the value again, as Plan.applyWithPassword does");
     }
 }

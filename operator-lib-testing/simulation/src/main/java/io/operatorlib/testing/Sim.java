@@ -51,6 +51,9 @@ public final class Sim implements AutoCloseable {
     /** Lines about a mistake that the cluster has seen, which come first when an awaited condition stays false. */
     Supplier<String> knownCause = () -> "";
 
+    /** Whether the run belongs to {@code Checks.V0_5} or a later set. */
+    boolean strict;
+
     private Sim(
             long seed, @Nullable SimThreads threads, Optional<InjectionPoint> point, @Nullable Consumer<String> sink) {
         this.seed = seed;

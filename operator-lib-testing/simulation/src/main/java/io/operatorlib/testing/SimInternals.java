@@ -81,6 +81,16 @@ public final class SimInternals {
             return external(cluster.sim).followsCalls();
         }
 
+        /** Marks a run as one of {@code Checks.V0_5} or a later set. */
+        public static void makeStrict(Sim sim) {
+            sim.strict = true;
+        }
+
+        /** Whether {@link #makeStrict} has marked a run. */
+        public static boolean isStrict(SimCluster cluster) {
+            return cluster.sim.strict;
+        }
+
         /** Like {@link MissedEvents#of(String, long, Scenario)}, with at most that many faults. */
         public static FaultReport sampleMissedEvents(String name, int most, Scenario scenario) {
             return MissedEvents.spread(name, most, scenario);

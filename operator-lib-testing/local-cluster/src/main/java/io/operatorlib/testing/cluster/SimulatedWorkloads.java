@@ -18,7 +18,8 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>Chaos tests do not compare the objects that the stand-ins create. Pods do not wait for their claims, Secrets or
- * ConfigMaps. Do not use them beside a simulated kubelet. Under {@code Checks}, a DaemonSet gets one pod too.
+ * ConfigMaps. Do not use them beside a simulated kubelet. Under {@code Checks}, a DaemonSet gets one pod too. Under {@code Checks.V0_5}, a
+ * HorizontalPodAutoscaler keeps its workload at {@code minReplicas}, as it does without load.
  */
 public final class SimulatedWorkloads {
     private SimulatedWorkloads() {}
@@ -35,7 +36,8 @@ public final class SimulatedWorkloads {
      */
     public static void addTo(SimCluster cluster, Predicate<V1PodSpec> fails) {
         cluster.collectGarbage();
-        Program all = ports -> AllWorkloads.start(ports.kubeApi(), ports.scheduler(), fails);
+        Program all = ports ->
+                AllWorkloads.start(ports.kubeApi(), ports.scheduler(), fails, SimInternals.Unstable.isStrict(cluster));
         Program withoutDaemonSets = ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails);
         SimInternals.workloads(cluster, SimInternals.Unstable.isUnderChecks(cluster) ? all : withoutDaemonSets);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Ingress;
 import io.kubernetes.client.openapi.models.V1IngressRule;
 import io.kubernetes.client.openapi.models.V1IngressSpec;
@@ -16,6 +17,9 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V2CrossVersionObjectReference;
+import io.kubernetes.client.openapi.models.V2HorizontalPodAutoscaler;
+import io.kubernetes.client.openapi.models.V2HorizontalPodAutoscalerSpec;
 import io.operatorlib.CommandResult;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
@@ -187,6 +191,37 @@ class StricterChecksTest {
 
         assertThat(Checks.V0_5.tests(scenario)).isNotEmpty();
         assertThatThrownBy(() -> Checks.V0_4.tests(scenario)).hasMessageContaining("a pod exists");
+    }
+
+    @Test
+    void anAutoscalerCarriesAnEditToItsWorkload() throws Throwable {
+        var scenario = withWorkloads(Controller.of(SHOP)
+                .owns(V1Deployment.class)
+                .owns(V2HorizontalPodAutoscaler.class)
+                .reconcile(seen -> {
+                    int least = seen.spec().debug() ? 2 : 1;
+                    var pod = new V1PodTemplateSpec()
+                            .spec(new V1PodSpec()
+                                    .addContainersItem(
+                                            new V1Container().name("web").image("web")));
+                    var web = Resources.deployment(seen.childMeta("web"), Map.of("shop", "a"), least, pod);
+                    var target = new V2CrossVersionObjectReference()
+                            .apiVersion("apps/v1")
+                            .kind("Deployment")
+                            .name("a-web");
+                    var range = new V2HorizontalPodAutoscalerSpec()
+                            .scaleTargetRef(target)
+                            .minReplicas(least)
+                            .maxReplicas(5);
+                    return Plan.of(new Status(true))
+                            .apply(new V2HorizontalPodAutoscaler()
+                                    .metadata(seen.childMeta("web"))
+                                    .spec(range))
+                            .apply(Rollout.of(seen, web).autoscaled());
+                }));
+
+        Shops.run(Checks.V0_5, "specEdits", scenario);
+        assertThatThrownBy(() -> Shops.run(Checks.V0_4, "specEdits", scenario)).hasMessageContaining("replicas");
     }
 
     @Test

@@ -71,7 +71,10 @@ final class CheckSuite<W> {
 
     /** {@code SimulatedWorkloads} in a fixture runs DaemonSets only if it knows that the run belongs to the checks. */
     private static <W> ChaosScenario<W> makeStrict(ChaosScenario<W> given) {
-        return given.beforeFixture(sim -> SimInternals.Unstable.external(sim).followCalls())
+        return given.beforeFixture(sim -> {
+                    SimInternals.Unstable.external(sim).followCalls();
+                    SimInternals.Unstable.makeStrict(sim);
+                })
                 .afterFixture((sim, cluster) -> cluster.server().validateIngresses());
     }
 

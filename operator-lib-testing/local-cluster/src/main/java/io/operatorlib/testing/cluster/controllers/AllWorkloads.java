@@ -17,9 +17,12 @@ import java.util.function.Predicate;
 public final class AllWorkloads {
     private AllWorkloads() {}
 
-    public static RunningOperator start(KubeApi kubeApi, Scheduler scheduler, Predicate<V1PodSpec> fails) {
-        return ClusterControllers.createWorkloads(fails)
-                .controller(new DaemonSets().controllerWithoutNodes().workers(1))
+    /** @param scales whether {@link IdleAutoscalers} run too */
+    public static RunningOperator start(
+            KubeApi kubeApi, Scheduler scheduler, Predicate<V1PodSpec> fails, boolean scales) {
+        var controllers = ClusterControllers.createWorkloads(fails)
+                .controller(new DaemonSets().controllerWithoutNodes().workers(1));
+        return (scales ? controllers.controller(IdleAutoscalers.controller().workers(1)) : controllers)
                 .start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler));
     }
 }

@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.rules.Shops.Bug;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -83,6 +89,26 @@ class RulesTest {
     @Test
     void aReaderOfAnUnchangedKeyNeedsNoRestart() throws Throwable {
         Shops.run(Checks.V0_5, "regeneratedSecrets", Shops.scenario(Bug.WORKER_READS_FIXED_KEY));
+    }
+
+    record Board(Map<String, String> notes) {}
+
+    @Test
+    void aFieldIsTriedIfOnlyASecondResourceHasIt() {
+        var kind = Kind.of("example.com", "v1", "Board", Board.class, Shops.Status.class);
+        var scenario = ChaosScenario.ofOperator(
+                        "board",
+                        () -> Operator.named("boards")
+                                .defaults(Defaults.V0_4)
+                                .crd(Crd.hub(kind))
+                                .controller(Controller.of(kind).reconcile(any -> Plan.of(new Shops.Status(true)))))
+                .given(kind, "bare", new Board(Map.of()))
+                .given(kind, "full", new Board(Map.of("title", "news")))
+                .eventually(
+                        "the board exists", cluster -> cluster.get(kind, "full").isPresent());
+
+        assertThatThrownBy(() -> Shops.run(Checks.V0_5, "ignoredFields", scenario))
+                .hasMessageContaining("spec.notes.title changes nothing");
     }
 
     @Test

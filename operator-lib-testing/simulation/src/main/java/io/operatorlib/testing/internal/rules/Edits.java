@@ -11,6 +11,7 @@ import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,11 +42,14 @@ public final class Edits {
 
     public Edits(Survey survey) {
         List<Phase> phases = survey.phases();
-        for (ObjectKey id : survey.resources()) {
-            var fields = new HashSet<String>();
+        // the survey has one resource of each kind, but another one may have more fields
+        var resources = new LinkedHashSet<>(survey.resources());
+        resources.addAll(phases.get(0).resources().keySet());
+        var fields = new HashSet<String>();
+        for (ObjectKey id : resources) {
             for (Phase phase : phases) {
                 changeFields(phase, id).forEach((field, spec) -> {
-                    if (fields.add(field)) {
+                    if (fields.add(id.resource() + " " + field)) {
                         planField(phase, id, field, spec.getAsJsonObject());
                     }
                 });

@@ -36,7 +36,9 @@ class ObservedExternalObjectsTest {
 
     @Test
     void aKindThatIsNotSuppliedWithAResourceIsRefusedWithTheRightCalls() {
-        var seen = Observed.of(TENANT, tenant.build().resource()).build();
+        var seen = Observed.of(TENANT, tenant.build().resource())
+                .defaults(Defaults.V0_4)
+                .build();
 
         assertThatThrownBy(() -> QUEUE.find(seen, "orders"))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The parts of an operator that the test kit needs to install it in a simulation, and users do not.
+ * The parts of an operator that the engine and the test kit need, and users do not.
  *
  * @hidden
  */
@@ -83,5 +83,10 @@ public final class OperatorInternals {
     /** Whether the operator elects a leader. */
     public boolean elects() {
         return parts.chosenElection() != null;
+    }
+
+    /** Whether the wait for a command ends with the time that is left of the Lease at its start. */
+    public static boolean isLimitedByLease(PodCommand command) {
+        return command.isLimitedByLease();
     }
 }

@@ -27,8 +27,16 @@ public final class PodCommand {
     private final List<String> arguments;
     private final String input;
     private final Duration timeout;
+    private final boolean limitedByLease;
 
-    private PodCommand(ResourceKey pod, String container, List<String> arguments, String input, Duration timeout) {
+    private PodCommand(
+            ResourceKey pod,
+            String container,
+            List<String> arguments,
+            String input,
+            Duration timeout,
+            boolean limitedByLease) {
+        this.limitedByLease = limitedByLease;
         this.pod = pod;
         this.container = container;
         this.arguments = arguments;
@@ -37,7 +45,7 @@ public final class PodCommand {
     }
 
     /**
-     * A command without input, and with a timeout of 10 seconds.
+     * A command without input. The client waits for it for at most 10 seconds, unless you call {@link #waitAtMost}.
      *
      * @param arguments the program, and then each of its arguments
      * @throws IllegalArgumentException if a name is invalid, the program is missing, or an argument has a NUL character
@@ -51,7 +59,7 @@ public final class PodCommand {
         if (all.stream().anyMatch(argument -> argument.indexOf(0) >= 0)) {
             throw new IllegalArgumentException("an argument cannot have a NUL character: pass the text as input");
         }
-        return new PodCommand(pod, container, all, "", TIMEOUT);
+        return new PodCommand(pod, container, all, "", TIMEOUT, true);
     }
 
     /** The namespace and the name of the pod. */
@@ -71,7 +79,8 @@ public final class PodCommand {
 
     /** Sends a text to the standard input as UTF-8, and then closes the input. */
     public PodCommand input(String text) {
-        return new PodCommand(pod, container, arguments, Objects.requireNonNull(text, "input"), timeout);
+        return new PodCommand(
+                pod, container, arguments, Objects.requireNonNull(text, "input"), timeout, limitedByLease);
     }
 
     /** The standard input; empty if there is none. */
@@ -80,21 +89,42 @@ public final class PodCommand {
     }
 
     /**
-     * Sets how long to wait for the command. The deadline of the poll or action, and the time that is left of the leadership, can shorten the wait.
+     * Sets how long to wait for the command. The wait ends earlier at the deadline of the poll or action, and when this replica loses its Lease.
+     * Kubernetes cannot cancel the command, so it may then still be running.
      *
      * @throws IllegalArgumentException unless the time is positive, and at most one hour
      */
+    public PodCommand waitAtMost(Duration time) {
+        return new PodCommand(pod, container, arguments, input, checkTimeout(time), false);
+    }
+
+    /**
+     * Sets how long to wait for the command. The deadline of the poll or action, and the time that is left of the leadership, can shorten the wait.
+     *
+     * @throws IllegalArgumentException unless the time is positive, and at most one hour
+     * @deprecated use {@link #waitAtMost}. With the default Lease this wait ends after 10 to 12 seconds, even if the leader renews the Lease, and
+     *     a longer command is started again
+     */
+    @Deprecated(since = "0.5.0")
     public PodCommand timeout(Duration time) {
-        if (time.isNegative() || time.isZero() || time.compareTo(LONGEST_TIMEOUT) > 0) {
-            throw new IllegalArgumentException(
-                    "a command's timeout must be positive and at most one hour, not " + time);
-        }
-        return new PodCommand(pod, container, arguments, input, time);
+        return new PodCommand(pod, container, arguments, input, checkTimeout(time), true);
     }
 
     /** The longest wait for the command. */
     public Duration timeout() {
         return timeout;
+    }
+
+    private static Duration checkTimeout(Duration time) {
+        if (time.isNegative() || time.isZero() || time.compareTo(LONGEST_TIMEOUT) > 0) {
+            throw new IllegalArgumentException(
+                    "a command's timeout must be positive and at most one hour, not " + time);
+        }
+        return time;
+    }
+
+    boolean isLimitedByLease() {
+        return limitedByLease;
     }
 
     /** The program and its container. The arguments and the input are left out, so that the text is safe to log. */

@@ -19,6 +19,7 @@ import io.operatorlib.Selection;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.MinLength;
 import io.operatorlib.crd.Pattern;
+import io.operatorlib.leader.LeaderElection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -86,7 +87,7 @@ public final class SettingOperator {
 
     static void put(Put action, Observed<SettingSpec, SettingStatus> seen, ActionContext context) {
         var put = PodCommand.of(pod(seen), seen.spec().container(), "etcdctl", "put", action.key());
-        context.pods().exec(put.input(seen.spec().value()).timeout(Duration.ofSeconds(8)));
+        context.pods().exec(put.input(seen.spec().value()).waitAtMost(Duration.ofSeconds(20)));
     }
     // endregion
 
@@ -96,6 +97,7 @@ public final class SettingOperator {
         return Operator.named("setting-operator")
                 .defaults(Defaults.V0_4)
                 .crd(Crd.hub(SETTING))
+                .leaderElection(LeaderElection.lease("setting-operator"))
                 .options(ControllerOptions.of(SETTING).podClientMay("exec", "log"))
                 .controller(Controller.of(SETTING)
                         .referencesLocal(

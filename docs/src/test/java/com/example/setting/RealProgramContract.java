@@ -33,6 +33,7 @@ import org.junit.jupiter.api.TestInstance;
 import testsupport.Await;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** The contract for clusters that run a real etcd, and the cases that need real streams. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -71,6 +72,9 @@ abstract class RealProgramContract extends SettingContract {
                 .run()
                 .successful();
         kubectl(admin, "create", "clusterrolebinding", "operator", "--clusterrole=setting-operator", "--user=operator")
+                .run()
+                .successful();
+        kubectl(admin, "create", "rolebinding", "operator", "--role=setting-operator", "--user=operator")
                 .run()
                 .successful();
         JsonObject config = new Gson()
@@ -113,7 +117,7 @@ abstract class RealProgramContract extends SettingContract {
     @Test
     void aProgramCanPrintTheLargestOutputWhileItReads() {
         String text = "ä".repeat(2 << 20);
-        var cat = PodCommand.of(STORE, "etcd", "cat").timeout(Duration.ofMinutes(1));
+        var cat = PodCommand.of(STORE, "etcd", "cat").waitAtMost(Duration.ofMinutes(1));
         assertThat(pods().exec(cat.input(text)).stdout().equals(text)).isTrue();
         assertThatThrownBy(() -> pods().exec(cat.input(text + "x"))).hasMessageContaining("more than 4 MiB");
         assertThat(pods().exec(cat).stdout()).isEmpty();
@@ -124,6 +128,22 @@ abstract class RealProgramContract extends SettingContract {
         assertThatThrownBy(() -> pods().exec(PodCommand.of(STORE, "etcd", "missing", "s3cret")))
                 .isInstanceOf(PodClientException.class)
                 .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    @Slow
+    void aLongCommandRunsOnceUnderAnElectionAndALostLeaseEndsTheWait() throws InterruptedException {
+        new LongCommands(admin(), pods()).check();
+    }
+
+    @Test
+    void anAbandonedCommandRunsOn() {
+        var late = PodCommand.of(STORE, "etcd", "sh", "-c", "sleep 3; echo ended > /tmp/abandoned");
+        assertThatThrownBy(() -> pods().exec(late.waitAtMost(Duration.ofSeconds(2))))
+                .hasMessageEndingWith("within its timeout");
+
+        var read = PodCommand.of(STORE, "etcd", "sh", "-c", "cat /tmp/abandoned || true");
+        await("the command has ended", () -> pods().exec(read).stdout().equals("ended\n"));
     }
 
     @Test

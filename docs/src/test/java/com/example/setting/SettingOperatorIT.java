@@ -29,6 +29,7 @@ class SettingOperatorIT extends RealProgramContract {
         cluster = LocalCluster.start(
                 LocalClusterOptions.in(folder.resolve("cluster")).images(ImageCatalog.of(image)));
         started.push(cluster);
+        cluster.node().keepAbandonedCommands();
         startOperator(cluster.kubeconfig());
     }
 

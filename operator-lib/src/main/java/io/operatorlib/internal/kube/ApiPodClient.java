@@ -13,7 +13,6 @@ import io.operatorlib.spi.KubeApi;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +29,12 @@ final class ApiPodClient implements PodClient {
 
     private final KubeApi api;
     private final Method method;
-    private final UnaryOperator<Duration> allowed;
+    private final UnaryOperator<ApiRequest> permit;
 
-    ApiPodClient(KubeApi api, Method method, UnaryOperator<Duration> allowed) {
+    ApiPodClient(KubeApi api, Method method, UnaryOperator<ApiRequest> permit) {
         this.api = api;
         this.method = method;
-        this.allowed = allowed;
+        this.permit = permit;
     }
 
     @Override
@@ -69,7 +68,7 @@ final class ApiPodClient implements PodClient {
     /** @param read returns nothing if the output is too large */
     private <R> R send(
             ApiRequest request, String subject, List<String> hidden, Function<ApiResponse, Optional<R>> read) {
-        try (ApiResponse reply = api.send(request.within(allowed.apply(request.deadline())))) {
+        try (ApiResponse reply = api.send(permit.apply(request))) {
             if (reply.ok()) {
                 return read.apply(reply)
                         .orElseThrow(() -> new PodClientException(

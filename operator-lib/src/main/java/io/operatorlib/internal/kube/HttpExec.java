@@ -89,7 +89,7 @@ final class HttpExec {
             Thread.currentThread().interrupt();
             throw new KubeApi.NoReplyException("interrupted", e);
         } catch (TimeoutException e) {
-            throw new KubeApi.NoReplyException(PodRequests.TIMED_OUT, e);
+            throw new KubeApi.NoReplyException(PodRequests.describeTimeout(request), e);
         } catch (ExecutionException e) {
             throw new KubeApi.NoReplyException(String.valueOf(e.getCause()), e);
         } finally {

@@ -87,10 +87,10 @@ public final class KubeClient {
     /**
      * A client for commands that count as writes.
      *
-     * @param allowed shortens the timeout of a request that begins now, or throws if none may begin
+     * @param permit shortens the deadline of a request that begins now, or throws if none may begin
      */
-    public PodClient podsForAction(UnaryOperator<Duration> allowed) {
-        return new ApiPodClient(api, Method.POST, allowed);
+    public PodClient podsForAction(UnaryOperator<ApiRequest> permit) {
+        return new ApiPodClient(api, Method.POST, permit);
     }
 
     /** The kind with the plural and the scope at which the API server serves it; as given where it does not. */

@@ -4,6 +4,7 @@ import com.google.common.base.Utf8;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.CommandResult;
+import io.operatorlib.OperatorInternals;
 import io.operatorlib.PodCommand;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
@@ -11,6 +12,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -23,11 +25,21 @@ public final class PodRequests {
     /** Enough for a program's state. Many polls run at once, and each holds its output in memory. */
     static final int MOST_OUTPUT_BYTES = 4 << 20;
 
-    /** Without the time, which differs from attempt to attempt under a Lease, and would change the resource's status each time. */
-    public static final String TIMED_OUT = "it did not end within its timeout, or within the leadership";
-
     private static final String MEDIA_TYPE = "application/vnd.operatorlib.exec+json";
     private static final KindRef PODS = new KindRef("", "v1", "Pod", "pods", true);
+
+    /** What limits the wait for a command. The texts have no time, which would differ between attempts and change the status each time. */
+    public enum Limit {
+        COMMAND("it did not end within its timeout"),
+        ACTION("it did not end within the deadline of its action"),
+        LEASE("it did not end within the time that was left of the Lease: set its timeout with PodCommand.waitAtMost");
+
+        private final String text;
+
+        Limit(String text) {
+            this.text = text;
+        }
+    }
 
     private PodRequests() {}
 
@@ -52,6 +64,8 @@ public final class PodRequests {
         var body = new JsonObject();
         body.add("arguments", Json.array(command.arguments()));
         body.addProperty("input", command.input());
+        body.addProperty("limit", Limit.COMMAND.name());
+        body.addProperty("limitedByLease", OperatorInternals.isLimitedByLease(command));
         return ApiRequest.of(method, PODS.path(command.pod(), "exec"))
                 .with("container", command.container())
                 .with("command", command.arguments().get(0))
@@ -73,7 +87,27 @@ public final class PodRequests {
         return PodCommand.of(
                         new ResourceKey(path[4], path[6]), request.query().getOrDefault("container", ""), arguments)
                 .input(Json.text(body, "input"))
-                .timeout(request.deadline());
+                .waitAtMost(request.deadline());
+    }
+
+    /** Tells whether the wait for a command must end with the time that is left of the Lease at its start. */
+    public static boolean isLimitedByLease(ApiRequest command) {
+        return Json.flag(Json.parse(command.body()), "limitedByLease");
+    }
+
+    /** The command with at most this wait. It remembers the shortest limit for {@link #describeTimeout}. */
+    public static ApiRequest limitWait(ApiRequest command, Duration time, Limit limit) {
+        if (command.deadline().compareTo(time) <= 0) {
+            return command;
+        }
+        JsonObject body = Json.parse(command.body());
+        body.addProperty("limit", limit.name());
+        return command.withBody(MEDIA_TYPE, body.toString()).within(time);
+    }
+
+    /** Says which limit has ended the wait for a command whose deadline has passed. */
+    public static String describeTimeout(ApiRequest command) {
+        return Limit.valueOf(Json.text(Json.parse(command.body()), "limit")).text;
     }
 
     /** The reply for a simulated command, whose output no transport has limited. */

@@ -1,6 +1,8 @@
 package io.operatorlib.internal.leader;
 
+import io.operatorlib.internal.json.Durations;
 import io.operatorlib.internal.kube.PodRequests;
+import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.ApiRequest;
@@ -9,11 +11,13 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
- * The fence: a Kubernetes client that sends writes only while this process leads. Reads pass at any time. Every
- * command in a pod is fenced like a write.
+ * The fence: a Kubernetes client that sends writes only while this process leads. Reads pass at any time. A
+ * command in a pod starts only while this process leads, but may run longer: Kubernetes cannot cancel it, so a shorter wait would fence nothing.
  *
  * <p>This is the check that keeps a former leader from writing to Kubernetes. All other checks of the leadership only
  * end useless work early: {@code ReconcileAttempt.checkMayWrite}, before each step and each request. For external
@@ -30,7 +34,10 @@ public final class FencedKubeApi implements KubeApi {
     /** The server accepts no shorter timeout, and could hardly reply in less time. */
     private static final Duration LEAST = Duration.ofMillis(1);
 
+    private static final Logger LOG = Loggers.get(FencedKubeApi.class);
+
     private final KubeApi api;
+    private final AtomicBoolean warnedOfTimeout = new AtomicBoolean();
     private volatile @Nullable Leadership leadership;
 
     /** A client that sends no writes until {@link #lead} is called. */
@@ -61,7 +68,22 @@ public final class FencedKubeApi implements KubeApi {
 
     @Override
     public ApiResponse send(ApiRequest request) {
-        return api.send(request.method().mutating() || PodRequests.isCommand(request) ? fenced(request) : request);
+        if (PodRequests.isCommand(request)) {
+            return runCommand(fenced(request));
+        }
+        return api.send(request.method().mutating() ? fenced(request) : request);
+    }
+
+    /** The end of the leadership interrupts the thread that waits. */
+    private ApiResponse runCommand(ApiRequest command) {
+        try {
+            return api.send(command);
+        } catch (NoReplyException e) {
+            if (Thread.currentThread().isInterrupted() && remaining().isZero()) {
+                throw new NoReplyException("this replica has lost its Lease", e);
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -83,9 +105,29 @@ public final class FencedKubeApi implements KubeApi {
             throw new LeadershipLostException(
                     present.holder() + " does not lead any more: " + request + " was not sent");
         }
-        Duration deadline = left.compareTo(request.deadline()) < 0 ? left : request.deadline();
-        return request.within(deadline)
-                .with("timeout", deadline.toMillis() + "ms")
-                .notAfter(until.getAsLong());
+        ApiRequest inTime = request.notAfter(until.getAsLong());
+        if (!PodRequests.isCommand(request)) {
+            return withServerTimeout(left.compareTo(request.deadline()) < 0 ? inTime.within(left) : inTime);
+        }
+        if (!PodRequests.isLimitedByLease(request)) {
+            return inTime;
+        }
+        warnOfLongTimeout(request, present);
+        return withServerTimeout(PodRequests.limitWait(inTime, left, PodRequests.Limit.LEASE));
+    }
+
+    private static ApiRequest withServerTimeout(ApiRequest request) {
+        return request.with("timeout", request.deadline().toMillis() + "ms");
+    }
+
+    private void warnOfLongTimeout(ApiRequest command, Leadership present) {
+        if (present instanceof LeadershipTerm term
+                && command.deadline().compareTo(term.validity()) > 0
+                && !warnedOfTimeout.getAndSet(true)) {
+            LOG.warn(
+                    "the Lease does not allow the timeout of a command: set it with PodCommand.waitAtMost command=\"{}\" allowed={}",
+                    PodRequests.decodeCommand(command),
+                    Durations.format(term.validity()));
+        }
     }
 }

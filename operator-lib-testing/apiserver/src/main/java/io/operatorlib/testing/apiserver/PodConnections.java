@@ -27,4 +27,9 @@ public interface PodConnections {
     default boolean hasPorts(JsonObject pod) {
         return true;
     }
+
+    /** Whether a command runs on after its client has left, as on a kubelet. If not, the command is killed. */
+    default boolean keepsAbandonedCommands() {
+        return false;
+    }
 }

@@ -154,6 +154,14 @@ public final class LocalNode implements AutoCloseable {
         kubelet.keepUnready(new ResourceKey(namespace, pod), unready);
     }
 
+    /**
+     * From now on, lets a command run on after its client has left, as a kubelet does. Without this call, the node kills the command, so a test
+     * cannot see that a retry runs beside it.
+     */
+    public void keepAbandonedCommands() {
+        runtime.keepAbandonedCommands();
+    }
+
     /** Controls the containers that run no program. */
     public SimulatedContainers simulatedContainers() {
         return runtime.control();

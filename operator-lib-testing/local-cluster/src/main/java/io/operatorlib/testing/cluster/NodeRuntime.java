@@ -48,6 +48,7 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
     private final SimulatedWebServers webServers = new SimulatedWebServers();
     private final Map<String, Running> simulated = new ConcurrentHashMap<>();
     private final SimulatedContainers control = new SimulatedContainers(this::endSimulated);
+    private volatile boolean keepsAbandonedCommands;
     private volatile ExitListener listener = (containerId, exit) -> {};
 
     /** @param fallback the images for a machine without isolation; empty to throw there */
@@ -104,6 +105,15 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
 
     SimulatedContainers control() {
         return control;
+    }
+
+    void keepAbandonedCommands() {
+        keepsAbandonedCommands = true;
+    }
+
+    @Override
+    public boolean keepsAbandonedCommands() {
+        return keepsAbandonedCommands;
     }
 
     @Override

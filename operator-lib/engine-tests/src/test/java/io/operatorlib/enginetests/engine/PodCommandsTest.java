@@ -12,6 +12,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.PodClient;
+import io.operatorlib.PodClientException;
 import io.operatorlib.PodCommand;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
@@ -28,10 +29,12 @@ import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +52,8 @@ class PodCommandsTest {
 
     private final List<String> ran = new ArrayList<>();
     private final Map<String, PodClient> clients = new HashMap<>();
+    private final List<String> failures = new ArrayList<>();
+    private UnaryOperator<PodCommand> setWait = command -> command.waitAtMost(MINUTE);
     private Sim sim = Sim.seeded(1);
     private Runnable betweenCommands = () -> {};
 
@@ -90,14 +95,15 @@ class PodCommandsTest {
                 ran.add("the poll is fenced");
             }
         };
-        run(declared().leaderElection(LeaderElection.lease("server").namespace("default")));
+        run(elected());
         assertThat(ran).contains("prepare").endsWith("the Lease has expired", "the poll is fenced");
     }
 
     @Test
-    void aCommandWaitsNoLongerThanTheLeadershipIsCertain() {
-        SimCluster cluster =
-                run(declared().leaderElection(LeaderElection.lease("server").namespace("default")));
+    @SuppressWarnings("deprecation") // its subject
+    void theFormerTimeoutWaitsNoLongerThanTheLeadershipIsCertain() {
+        setWait = command -> command.timeout(MINUTE);
+        SimCluster cluster = run(elected());
         var timeouts = new ArrayList<Duration>();
         cluster.onExec((pod, command) -> {
             timeouts.add(command.timeout());
@@ -107,6 +113,54 @@ class PodCommandsTest {
         assertThat(timeouts)
                 .isNotEmpty()
                 .allSatisfy(time -> assertThat(time).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(12)));
+        assertThat(printServer(cluster)).contains("the time that was left of the Lease", "PodCommand.waitAtMost");
+    }
+
+    @Test
+    void underAnElectionAPollWaitsUntilTheTimeoutOfItsCommand() {
+        setWait = command -> command.waitAtMost(Duration.ofSeconds(40));
+        SimCluster cluster = run(elected());
+        var timeouts = new HashSet<Duration>();
+        cluster.onExec((pod, command) -> {
+            timeouts.add(command.timeout());
+            return Optional.empty();
+        });
+        sim.pass(MINUTE.multipliedBy(3));
+
+        assertThat(timeouts).containsExactly(Duration.ofSeconds(40));
+        assertThat(printServer(cluster))
+                .contains("it did not end within its timeout")
+                .doesNotContain("Lease");
+    }
+
+    @Test
+    void underAnElectionAnActionWaitsUntilItsDeadline() {
+        SimCluster cluster = run(elected());
+        var timeouts = new HashSet<Duration>();
+        cluster.onExec((pod, command) -> {
+            if (command.arguments().get(0).equals("role")) {
+                return Optional.of(new CommandResult(0, "replica", ""));
+            }
+            timeouts.add(command.timeout());
+            return Optional.empty();
+        });
+        sim.pass(MINUTE.multipliedBy(3));
+
+        assertThat(timeouts).containsExactly(Controller.ACT_DEADLINE);
+    }
+
+    @Test
+    void aLostLeaseEndsTheWaitOfAPoll() {
+        SimCluster cluster = run(elected());
+        cluster.onExec((pod, command) -> Optional.empty());
+        sim.pass(Duration.ofSeconds(20));
+        assertThat(failures).isEmpty();
+
+        sim.begin(new ApiFault.Refuse(
+                request -> request.path().contains("/leases"), 503, "ServiceUnavailable", Duration.ZERO));
+        sim.pass(LeaderElection.DURATION);
+
+        assertThat(failures).singleElement().asString().endsWith("this replica has lost its Lease");
     }
 
     @Test
@@ -174,11 +228,26 @@ class PodCommandsTest {
         return undeclared().options(ControllerOptions.of(KIND).podClientMay("exec"));
     }
 
+    private Operator elected() {
+        return declared().leaderElection(LeaderElection.lease("server").namespace("default"));
+    }
+
+    private static String printServer(SimCluster cluster) {
+        return cluster.get("/apis/example.com/v1/namespaces/default/servers/db")
+                .orElseThrow()
+                .toString();
+    }
+
     private Operator undeclared() {
         var controller = Controller.of(KIND)
                 .pollsPods(String.class, Duration.ofSeconds(5), MINUTE, (seen, pods) -> {
                     clients.put("poll", pods);
-                    return pods.exec(command("role")).stdout();
+                    try {
+                        return pods.exec(command("role")).stdout();
+                    } catch (PodClientException e) {
+                        failures.add(String.valueOf(e.getMessage()));
+                        throw e;
+                    }
                 })
                 .handles(Promote.class, (action, seen, context) -> {
                     clients.put("action", context.pods());
@@ -194,8 +263,7 @@ class PodCommandsTest {
         return LatestRules.operator("server-operator").crd(Crd.hub(KIND)).controller(controller);
     }
 
-    private static PodCommand command(String program) {
-        return PodCommand.of(new ResourceKey("default", "db"), "main", program, "s3cret")
-                .timeout(MINUTE);
+    private PodCommand command(String program) {
+        return setWait.apply(PodCommand.of(new ResourceKey("default", "db"), "main", program, "s3cret"));
     }
 }

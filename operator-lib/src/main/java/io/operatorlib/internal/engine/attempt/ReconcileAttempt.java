@@ -148,18 +148,22 @@ public final class ReconcileAttempt {
      * @throws StaleObservationException if this attempt may not write any more
      */
     public Duration permit() {
-        long now = scheduler.nanoTime();
+        Duration own = untilDeadline();
         Duration led = leadership.get();
-        Duration own;
-        synchronized (this) {
-            own = Duration.ofNanos(Math.max(0, end - now));
-        }
         Duration left = led.compareTo(own) < 0 ? led : own;
         if (left.isZero()) {
             throw new StaleObservationException("there is no time left for the effect");
         }
         checkMayWrite();
         return left;
+    }
+
+    /** The time until the deadline of the attempt, or of its running action. */
+    public Duration untilDeadline() {
+        long now = scheduler.nanoTime();
+        synchronized (this) {
+            return Duration.ofNanos(Math.max(0, end - now));
+        }
     }
 
     /**

@@ -23,6 +23,8 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.kube.PodRequests;
+import io.operatorlib.spi.ApiRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,10 +60,17 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
 
     @Override
     public PodClient pods() {
-        return writer.client().podsForAction(wanted -> {
-            checkRunning();
-            return timeout(wanted);
-        });
+        return writer.client().podsForAction(this::permit);
+    }
+
+    /** The fence decides whether the Lease also limits the wait for a command. */
+    private ApiRequest permit(ApiRequest request) {
+        checkRunning();
+        Duration untilDeadline = attempt.untilDeadline();
+        Duration certain = timeout(request.deadline());
+        return PodRequests.isCommand(request)
+                ? PodRequests.limitWait(request, untilDeadline, PodRequests.Limit.ACTION)
+                : request.within(certain);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.PodRequests;
+import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -44,7 +45,7 @@ public final class SimPods {
             return refuse(pod, command.container())
                     .orElseGet(() -> isRunning(pod, command.container())
                             ? PodRequests.encodeWithinLimit(
-                                    model.apply(decode(pod), command).orElseGet(() -> hang(pod, command)))
+                                    model.apply(decode(pod), command).orElseGet(() -> hang(pod, command, request)))
                             : ErrorStatus.response(
                                     500, "InternalError", "container not found (\"" + command.container() + "\")"));
         };
@@ -62,7 +63,7 @@ public final class SimPods {
         };
     }
 
-    private CommandResult hang(JsonObject pod, PodCommand command) {
+    private CommandResult hang(JsonObject pod, PodCommand command, ApiRequest request) {
         String path = BuiltInKinds.of(V1Pod.class).path(command.pod());
         long end = scheduler.nanoTime() + command.timeout().toNanos();
         while (objects.apply(path)
@@ -70,7 +71,7 @@ public final class SimPods {
                 .isPresent()) {
             long left = end - scheduler.nanoTime();
             if (left <= 0) {
-                throw new KubeApi.NoReplyException(PodRequests.TIMED_OUT);
+                throw new KubeApi.NoReplyException(PodRequests.describeTimeout(request));
             }
             try {
                 scheduler.sleep(Duration.ofNanos(Math.min(left, LOOK.toNanos())));

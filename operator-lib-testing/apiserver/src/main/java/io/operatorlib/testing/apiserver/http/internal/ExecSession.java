@@ -8,6 +8,7 @@ import io.operatorlib.testing.apiserver.Connection;
 import io.operatorlib.testing.apiserver.http.HttpExchange;
 import io.operatorlib.testing.apiserver.http.HttpRequest;
 import io.operatorlib.testing.apiserver.http.internal.ExecChannels.Channel;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * A command in a container, connected to a client over a WebSocket or SPDY.
  *
  * <p><b>Flow:</b> one thread forwards standard input, two more forward the command's output. When both outputs have
- * ended, the exit code is sent and the connection closed. If the client disconnects, the command is killed.
+ * ended, the exit code is sent and the connection closed. If the client disconnects, the command is killed, unless the node
+ * keeps abandoned commands. Then its input is closed, and its output is discarded.
  *
  * <p><b>Limits:</b> the terminal does not follow the size of the client's.
  */
@@ -47,8 +49,10 @@ public final class ExecSession {
     private final ExecChannels client;
     private final Set<Channel> announced;
     private final Process process;
+    private final boolean outlivesClient;
 
-    private ExecSession(ExecChannels client, Set<Channel> announced, Process process) {
+    private ExecSession(ExecChannels client, Set<Channel> announced, Process process, boolean outlivesClient) {
+        this.outlivesClient = outlivesClient;
         this.client = client;
         this.announced = announced;
         this.process = process;
@@ -107,7 +111,7 @@ public final class ExecSession {
             return;
         }
         try {
-            new ExecSession(client, announced(http), process).run();
+            new ExecSession(client, announced(http), process, allowed.pods().keepsAbandonedCommands()).run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -166,7 +170,20 @@ public final class ExecSession {
         } catch (IOException e) {
             LOG.debug("the client disconnected reason={}", e.toString());
         }
-        process.destroyForcibly();
+        abandon(process.getOutputStream()::close);
+    }
+
+    /** @param release keeps the command from waiting for the client */
+    private void abandon(Closeable release) {
+        if (!outlivesClient) {
+            process.destroyForcibly();
+            return;
+        }
+        try {
+            release.close();
+        } catch (IOException e) {
+            LOG.debug("an abandoned command has ended reason={}", e.toString());
+        }
     }
 
     private void take(ExecChannels.Input input) {
@@ -192,7 +209,7 @@ public final class ExecSession {
             }
         } catch (IOException e) {
             LOG.debug("output ended reason={}", e.toString());
-            process.destroyForcibly();
+            abandon(() -> from.transferTo(OutputStream.nullOutputStream()));
         }
     }
 

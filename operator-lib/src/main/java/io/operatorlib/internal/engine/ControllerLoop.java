@@ -20,6 +20,7 @@ import io.operatorlib.internal.engine.monitor.LoopMetrics;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
 import io.operatorlib.internal.engine.records.RecordTexts;
+import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.spi.Scheduler;
@@ -302,8 +303,10 @@ final class ControllerLoop<S, T> {
                 : run(attempt);
     }
 
+    @SuppressWarnings("try") // the listener is only closed
     private ReconcileResult run(ReconcileAttempt attempt) throws InterruptedException {
-        try {
+        try (var unused = DroppedValues.listen(
+                dropped -> attempt.warn("ValueNotWritten", dropped.describe() + ": " + DroppedValues.ADVICE))) {
             return reconciler.reconcile(attempt);
         } catch (InterruptedException e) {
             if (attempt.end()) {

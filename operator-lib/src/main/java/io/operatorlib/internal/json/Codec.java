@@ -15,6 +15,8 @@ import io.kubernetes.client.openapi.models.V1ManagedFieldsEntry;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
+import io.operatorlib.internal.json.WrappedNumbers.Wrapped;
+import io.operatorlib.internal.log.Loggers;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -48,6 +51,10 @@ public final class Codec {
     /** A codec inspects each type once, by reflection. Sharing it saves that work for each further engine and schema. */
     public static final Codec SHARED = new Codec();
 
+    private static final String MODELS = V1ManagedFieldsEntry.class.getPackageName();
+
+    private final WrappedNumbers numbers;
+    private final Set<Type> loggedAsWrapping = ConcurrentHashMap.newKeySet();
     private volatile Gson gson;
     private volatile Function<Purpose, Gson> others;
 
@@ -58,17 +65,20 @@ public final class Codec {
     }
 
     public Codec() {
-        this(gson(Purpose.OBJECT, JavaNames.DEFAULT), createOnDemand(JavaNames.DEFAULT));
+        this.numbers = new WrappedNumbers();
+        this.gson = gson(Purpose.OBJECT, JavaNames.DEFAULT);
+        this.others = createOnDemand(JavaNames.DEFAULT);
     }
 
-    private Codec(Gson gson, Function<Purpose, Gson> others) {
+    private Codec(Gson gson, Function<Purpose, Gson> others, WrappedNumbers numbers) {
+        this.numbers = numbers;
         this.gson = gson;
         this.others = others;
     }
 
     /** A codec that knows the types which this one has inspected, and that can {@link #use} other names. */
     public Codec copy() {
-        return new Codec(gson, others);
+        return new Codec(gson, others, numbers);
     }
 
     /** Makes a {@link #copy} write these names from now on. An engine learns them from the cluster, before its first write. */
@@ -79,12 +89,12 @@ public final class Codec {
         }
     }
 
-    private static Function<Purpose, Gson> createOnDemand(JavaNames names) {
+    private Function<Purpose, Gson> createOnDemand(JavaNames names) {
         var created = new ConcurrentHashMap<Purpose, Gson>();
         return purpose -> created.computeIfAbsent(purpose, missing -> gson(missing, names));
     }
 
-    private static Gson gson(Purpose purpose, JavaNames names) {
+    private Gson gson(Purpose purpose, JavaNames names) {
         var builder = new GsonBuilder()
                 .disableHtmlEscaping()
                 .setFieldNamingStrategy(new BeanNaming())
@@ -103,6 +113,7 @@ public final class Codec {
                 .registerTypeAdapter(UUID.class, Adapters.text(Adapters::uuid, UUID::toString))
                 .registerTypeAdapter(URI.class, Adapters.text(URI::create, URI::toASCIIString))
                 .registerTypeAdapterFactory(new ModelAdapters(purpose == Purpose.PATCH))
+                .registerTypeAdapterFactory(numbers)
                 .registerTypeAdapterFactory(new Fabric8Models())
                 .registerTypeAdapterFactory(new ContainerAdapters())
                 .registerTypeAdapterFactory(Adapters.enums(names))
@@ -139,11 +150,52 @@ public final class Codec {
     }
 
     /**
-     * Reads a value at a path.
+     * Reads a value at a path. A whole number that does not fit its Java type wraps around, with a warning for each type of value.
      *
      * @throws CodecException naming the field that does not fit, starting with the path
      */
     public Object decode(Type type, JsonElement json, String root) {
+        Object value = read(type, json, root);
+        // client-java's models have the same integers as the API server
+        if (!(type instanceof Class<?> plain && plain.getPackageName().equals(MODELS))
+                && !loggedAsWrapping.contains(type)) {
+            List<Wrapped> wrapped = findWrapped(type, json, root);
+            if (!wrapped.isEmpty() && loggedAsWrapping.add(type)) {
+                Loggers.get(Codec.class)
+                        .warn(
+                                "a number is read wrongly: widen its Java type, or correct it type={} field={} problem=\"{}\"",
+                                type.getTypeName(),
+                                wrapped.get(0).path(),
+                                wrapped.get(0).problem());
+            }
+        }
+        return value;
+    }
+
+    private List<Wrapped> findWrapped(Type type, JsonElement json, String root) {
+        return numbers.find(json, root, watched -> read(type, watched, root));
+    }
+
+    /**
+     * Checks the whole numbers in the spec of an object that {@link #resource} has read.
+     *
+     * @throws CodecException naming the first number that does not fit its Java type
+     */
+    public void checkNumbersInSpec(Kind<?, ?> kind, JsonObject object) {
+        if (kind.spec() == Void.class) {
+            return;
+        }
+        List<Wrapped> all = whole(kind.spec())
+                ? findWrapped(kind.spec(), object, "")
+                : findWrapped(kind.spec(), Json.object(object, "spec"), "spec");
+        for (Wrapped wrapped : all) {
+            if (wrapped.path().startsWith("spec.")) {
+                throw new CodecException(wrapped.path(), wrapped.problem());
+            }
+        }
+    }
+
+    private Object read(Type type, JsonElement json, String root) {
         // not an adapter: Gson keeps those, and a type may be declared after its first use
         var foreign = ForeignClasses.findDeclared(type);
         return readRequired(
@@ -286,6 +338,10 @@ public final class Codec {
     }
 
     private static JsonElement encode(Object value, Type type, Gson typed) {
+        return DroppedValues.reportIn(value, () -> write(value, type, typed));
+    }
+
+    private static JsonElement write(Object value, Type type, Gson typed) {
         var foreign = ForeignClasses.findDeclared(type);
         return foreign.isPresent() ? typed.toJsonTree(foreign.get().write(value)) : typed.toJsonTree(value, type);
     }
@@ -327,7 +383,8 @@ public final class Codec {
 
     /** A deep copy of one of client-java's models. It equals the result of writing the model and reading it again. */
     public <T> T copyModel(Class<T> type, T model) {
-        return readRequired(() -> type.cast(ModelFields.copy(gson, type, model)), "");
+        return DroppedValues.reportIn(
+                model, () -> readRequired(() -> type.cast(ModelFields.copy(gson, type, model)), ""));
     }
 
     /** Writes a merge patch. It keeps nulls, which remove a member, and empty collections, which clear one. */
@@ -345,21 +402,25 @@ public final class Codec {
         return encodeVerbatim(fields, gson).getAsJsonObject();
     }
 
-    private static JsonElement encodeVerbatim(@Nullable Object value, Gson typed) {
+    private static JsonElement encodeVerbatim(Object value, Gson typed) {
+        return DroppedValues.reportIn(value, () -> writeVerbatim(value, typed));
+    }
+
+    private static JsonElement writeVerbatim(@Nullable Object value, Gson typed) {
         if (value == null) {
             return JsonNull.INSTANCE;
         }
         if (value instanceof Map<?, ?> map) {
             var object = new JsonObject();
-            map.forEach((name, inner) -> object.add(String.valueOf(name), encodeVerbatim(inner, typed)));
+            map.forEach((name, inner) -> object.add(String.valueOf(name), writeVerbatim(inner, typed)));
             return StableOrder.of(map, object);
         }
         if (value instanceof Collection<?> collection) {
             var array = new JsonArray();
-            collection.forEach(inner -> array.add(encodeVerbatim(inner, typed)));
+            collection.forEach(inner -> array.add(writeVerbatim(inner, typed)));
             return StableOrder.of(collection, array);
         }
-        return value instanceof JsonElement json ? json : encode(value, value.getClass(), typed);
+        return value instanceof JsonElement json ? json : write(value, value.getClass(), typed);
     }
 
     /** The JSON strings of an enum's constants. */

@@ -45,6 +45,9 @@ public final class Durations {
         if (time.isZero()) {
             return "0s";
         }
+        if (time.isNegative()) {
+            return "-" + format(time.negated());
+        }
         var text = new StringBuilder();
         append(text, time.toHours(), "h");
         append(text, time.toMinutesPart(), "m");

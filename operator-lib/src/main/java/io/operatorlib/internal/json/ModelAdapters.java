@@ -192,6 +192,10 @@ final class ModelAdapters implements TypeAdapterFactory {
 
         private T copyOf(T model) throws IllegalAccessException {
             T copy = delegate.fromJsonTree(new JsonObject());
+            if (copy == null) {
+                throw new IllegalArgumentException("the anonymous or local class "
+                        + model.getClass().getName() + " cannot be written: " + DroppedValues.ADVICE);
+            }
             for (Field field : fields) {
                 field.set(copy, field.get(model));
             }

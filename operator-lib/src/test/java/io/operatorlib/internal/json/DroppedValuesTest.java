@@ -1,14 +1,17 @@
 package io.operatorlib.internal.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
+import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Probe;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class DroppedValuesTest {
@@ -17,8 +20,42 @@ class DroppedValuesTest {
 
     private static List<Class<?>> listDropped(Runnable work) {
         var dropped = new ArrayList<Class<?>>();
-        DroppedValues.reportDuring(work, dropped::add);
+        listen(work, value -> dropped.add(value.type()));
         return dropped;
+    }
+
+    private static void listen(Runnable work, Consumer<DroppedValues.Dropped> listener) {
+        DroppedValues.Listening listening = DroppedValues.listen(listener);
+        try {
+            work.run();
+        } finally {
+            listening.close();
+        }
+    }
+
+    @Test
+    void theReportNamesTheField() {
+        record Checks(List<V1Probe> probes) {}
+        var fields = new ArrayList<String>();
+
+        listen(
+                () -> {
+                    Codec.SHARED.encode(new V1PodSpec().addContainersItem(container));
+                    Codec.SHARED.copyModel(V1Container.class, container);
+                    Codec.SHARED.encode(new Checks(List.of(probe)));
+                    Codec.SHARED.encodePatch(Map.of("spec", Map.of("probe", probe)));
+                },
+                value -> fields.add(value.field()));
+
+        assertThat(fields)
+                .containsExactly(
+                        "V1Container.livenessProbe", "V1Container.livenessProbe", "Checks.probes", "spec.probe");
+    }
+
+    @Test
+    void anAnonymousModelWithAnEmptyListIsRefusedWithAdvice() {
+        assertThatThrownBy(() -> Codec.SHARED.encode(new V1PodSpec().addContainersItem(new V1Container() {})))
+                .hasMessageContaining("use chained setters");
     }
 
     @Test
@@ -59,7 +96,7 @@ class DroppedValuesTest {
         var inner = new ArrayList<Class<?>>();
 
         List<Class<?>> outer = listDropped(() -> {
-            DroppedValues.reportDuring(() -> Codec.SHARED.encode(container), inner::add);
+            listen(() -> Codec.SHARED.encode(container), value -> inner.add(value.type()));
             Codec.SHARED.encode(container);
         });
 

@@ -117,4 +117,10 @@ class JsonTest {
         assertThatThrownBy(() -> Durations.parse("soon")).hasMessageContaining("soon");
         assertThatThrownBy(() -> Durations.parse("5")).hasMessageContaining("such as 30s");
     }
+
+    @Test
+    void aNegativeDurationHasOneSign() {
+        assertThat(Durations.format(Duration.ofMillis(-500))).isEqualTo("-500ms");
+        assertThat(Durations.format(Duration.ofMinutes(-90))).isEqualTo("-1h30m");
+    }
 }

@@ -157,7 +157,7 @@ public final class Actor {
         Throwable uncaught = null;
         try {
             if (!process.crashed()) {
-                DroppedValues.reportDuring(body, this::noteDropped);
+                runBody(body);
             }
         } catch (Crashed e) {
             uncaught = process.crashed() ? null : e;
@@ -170,9 +170,16 @@ public final class Actor {
         kernel.end(this, uncaught);
     }
 
-    private void noteDropped(Class<?> type) {
+    @SuppressWarnings("try") // the listener is only closed
+    private void runBody(Runnable body) {
+        try (var unused = DroppedValues.listen(this::noteDropped)) {
+            body.run();
+        }
+    }
+
+    private void noteDropped(DroppedValues.Dropped value) {
         if (process.isOperator()) {
-            kernel.journal().errors().addDropped(type);
+            kernel.journal().errors().addDropped(value);
         }
     }
 

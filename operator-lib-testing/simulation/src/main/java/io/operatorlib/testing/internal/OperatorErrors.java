@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal;
 import com.google.gson.JsonObject;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.json.DroppedValues.Dropped;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.spi.ApiRequest;
@@ -32,7 +33,7 @@ public final class OperatorErrors {
     private final GeneratedValues generated;
     private final Map<String, Predicate<Outcome.Failed>> harmless = new HashMap<>();
     private final Map<String, String> immutable = new TreeMap<>();
-    private final Set<Class<?>> dropped = new LinkedHashSet<>();
+    private final Set<Dropped> dropped = new LinkedHashSet<>();
     private String exception = "";
     private String refusedWrite = "";
     private String refusal = "";
@@ -82,12 +83,12 @@ public final class OperatorErrors {
         return immutable.values().stream().map(this::readMessage).toList();
     }
 
-    void addDropped(Class<?> type) {
-        dropped.add(type);
+    void addDropped(Dropped value) {
+        dropped.add(value);
     }
 
-    /** The classes of the values that the codec has written as null. */
-    public List<Class<?>> listDropped() {
+    /** The values that the codec has written as null. */
+    public List<Dropped> listDropped() {
         return List.copyOf(dropped);
     }
 

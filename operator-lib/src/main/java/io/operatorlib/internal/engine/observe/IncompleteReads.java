@@ -36,9 +36,14 @@ public final class IncompleteReads {
     /**
      * Returns a warning if the reconciler would not see all values of a spec.
      *
-     * @throws UndecodableException instead, with the newer defaults
+     * @throws UndecodableException instead, with the newer defaults; with any defaults if a whole number does not fit its type
      */
     public Optional<String> checkSpec(Kind<?, ?> kind, JsonObject resource) {
+        try {
+            codec.checkNumbersInSpec(kind, resource);
+        } catch (CodecException e) {
+            throw new UndecodableException(kind.kind() + " " + Json.key(resource), e);
+        }
         List<String> paths = UnreadValues.findInSpec(kind.spec(), resource);
         if (paths.isEmpty()) {
             return Optional.empty();

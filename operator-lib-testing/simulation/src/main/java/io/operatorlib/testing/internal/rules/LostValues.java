@@ -1,9 +1,9 @@
 package io.operatorlib.testing.internal.rules;
 
+import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Trial;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,14 +22,11 @@ public final class LostValues {
                 .map(LostValues::describe);
     }
 
-    private static Violation describe(Class<?> type) {
-        String name = (type.isAnonymousClass() ? type.getSuperclass() : type).getSimpleName();
-        Method method = type.getEnclosingMethod();
+    private static Violation describe(DroppedValues.Dropped dropped) {
         return new Violation(
-                name,
-                "a " + name + " of the " + (type.isAnonymousClass() ? "anonymous" : "local") + " class "
-                        + type.getName() + (method == null ? "" : " in " + method.getName() + "()")
-                        + " is written as null, so Kubernetes never gets that value: a probe is missing, or a claim becomes an emptyDir",
-                "use chained setters instead of double braces, or declare the class outside the method. In a pod template, that restarts running pods");
+                dropped.typeName(),
+                dropped.describe()
+                        + ", so Kubernetes never gets that value: a probe is missing, or a claim becomes an emptyDir",
+                DroppedValues.ADVICE);
     }
 }

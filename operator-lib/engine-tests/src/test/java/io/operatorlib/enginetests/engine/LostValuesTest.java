@@ -1,0 +1,107 @@
+package io.operatorlib.enginetests.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1Volume;
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Values that the codec cannot keep are reported on the resource. */
+class LostValuesTest {
+    record Spec(int bytes) {}
+
+    record Status(int bytes) {}
+
+    private static final Kind<Spec, Status> APP = Kind.of("example.com", "v1", "App", Spec.class, Status.class);
+    private static final String PATH = "/apis/example.com/v1/namespaces/default/apps/a";
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final Sim sim = Sim.seeded(1);
+
+    @AfterEach
+    void endSimulation() {
+        sim.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNumberThatDoesNotFitKeepsTheResourceFromItsReconcilerUntilItIsCorrected(Defaults defaults) {
+        List<Integer> seenBytes = new ArrayList<>();
+        var cluster = SimCluster.running(
+                sim,
+                ports -> Operator.named("apps")
+                        .defaults(defaults)
+                        .controller(Controller.of(APP).reconcile(seen -> {
+                            seenBytes.add(seen.spec().bytes());
+                            return Plan.of(new Status(seen.spec().bytes()));
+                        })));
+        cluster.create(Json.parse("""
+                {apiVersion: 'apiextensions.k8s.io/v1', kind: CustomResourceDefinition, metadata: {name: apps.example.com},
+                 spec: {group: example.com, scope: Namespaced, names: {kind: App, plural: apps},
+                        versions: [{name: v1, served: true, storage: true, subresources: {status: {}},
+                                    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}"""));
+        cluster.create(APP, "a", new Spec(1));
+        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000000}}");
+        sim.pass(MINUTE);
+        assertThat(cluster.get(PATH).toString())
+                .contains("Undecodable", "spec.bytes: 5000000000 does not fit into an int");
+
+        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5}}");
+        sim.pass(MINUTE);
+
+        assertThat(seenBytes).contains(5).isSubsetOf(1, 5);
+    }
+
+    @Test
+    void aClaimInDoubleBracesIsNamedInOneEventAndStaysUnwritten() {
+        var cluster = SimCluster.running(
+                sim,
+                ports -> LatestRules.operator("apps")
+                        .crd(Crd.hub(APP))
+                        .controller(Controller.of(APP).owns(V1Pod.class).reconcile(seen -> {
+                            var claim = new V1PersistentVolumeClaimVolumeSource() {}.claimName("data");
+                            return Plan.of(new Status(seen.spec().bytes()))
+                                    .apply(new V1Pod()
+                                            .metadata(seen.childMeta("web"))
+                                            .spec(new V1PodSpec()
+                                                    .addContainersItem(new V1Container()
+                                                            .name("web")
+                                                            .image("web:1"))
+                                                    .addVolumesItem(new V1Volume()
+                                                            .name("data")
+                                                            .persistentVolumeClaim(claim))));
+                        })));
+        cluster.create(APP, "a", new Spec(1));
+        sim.pass(MINUTE);
+        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5}}");
+        sim.pass(MINUTE);
+
+        List<JsonObject> events = cluster.list("/api/v1/namespaces/default/events");
+        assertThat(events)
+                .singleElement()
+                .asString()
+                .contains("Warning", "ValueNotWritten", "LostValuesTest$1", "V1Volume.persistentVolumeClaim");
+        assertThat(cluster.get("/api/v1/namespaces/default/pods/a-web").toString())
+                .contains("emptyDir");
+    }
+}

@@ -34,6 +34,10 @@ public record Advice(CrdManifest before, CrdManifest after, List<SchemaChange> b
             text.append(".\nTo accept the narrower validation instead, add "
                     + (needsRevision(number) ? ".revision(" + number + ")" : "") + ".acceptNarrowing(" + number + ")"
                     + warnOfRootRule());
+            if (after.json().toString().contains("\"x-kubernetes-validations\"")) {
+                text.append(
+                        ".\nBefore Kubernetes 1.33, a stored resource that breaks a new rule keeps its old status until it is corrected");
+            }
         }
         if (breaking.stream()
                 .anyMatch(change -> change.category() == SchemaChange.Category.REQUIRED

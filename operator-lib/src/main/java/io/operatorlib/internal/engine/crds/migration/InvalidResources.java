@@ -32,7 +32,8 @@ import org.slf4j.Logger;
  *
  * <p><b>Flow.</b> List the watched resources, and compare each with the installed schema. Only the API server can evaluate rules, so under
  * a schema with rules each other resource gets an empty patch as a dry run. kube-apiserver answers a broken rule with a warning, and
- * with a refusal if the rule is on the whole object.
+ * with a refusal if the rule is on the whole object. Before Kubernetes 1.33 it also refuses the status of such a resource, so a second dry run
+ * asks for that.
  */
 record InvalidResources(KubeApi api, Scheduler scheduler, MigrationScope scope, InstalledCrds installed) {
     /** Only its form tells the warning of a broken rule from that of a deprecation or of an admission policy. */
@@ -86,21 +87,37 @@ record InvalidResources(KubeApi api, Scheduler scheduler, MigrationScope scope, 
     }
 
     private Optional<String> askServer(KindRef kind, ResourceKey key) {
-        var request = ApiRequest.of(ApiRequest.Method.PATCH, kind.path(key))
+        Answer answer = tryPatch(kind.path(key));
+        if (answer.refusal().isPresent()) {
+            return Optional.of(answer.refusal().get()
+                    + ". Until that is corrected, Kubernetes refuses its status and its finalizers too");
+        }
+        return answer.warning()
+                .map(
+                        problem -> tryPatch(kind.path(key, "status")).refusal().isEmpty()
+                                ? problem
+                                : problem
+                                        + ". Until that is corrected, Kubernetes before 1.33 refuses its status, which may still say Ready");
+    }
+
+    private record Answer(Optional<String> refusal, Optional<String> warning) {}
+
+    private Answer tryPatch(String path) {
+        var request = ApiRequest.of(ApiRequest.Method.PATCH, path)
                 .with("dryRun", "All")
                 .withBody("application/merge-patch+json", "{}");
         try (ApiResponse response = api.send(request)) {
-            if (response.status() == 422) {
-                return Optional.of(ApiException.of(request, response).status()
-                        + ". Until that is corrected, Kubernetes refuses its status and its finalizers too");
-            }
             if (response.status() == 429 || response.status() >= 500) {
                 throw ApiException.of(request, response);
             }
-            return Optional.ofNullable(response.headers().get("warning"))
-                    .map(FIELD_ERROR::matcher)
-                    .filter(Matcher::matches)
-                    .map(error -> error.group(1));
+            return new Answer(
+                    response.status() == 422
+                            ? Optional.of(ApiException.of(request, response).status())
+                            : Optional.empty(),
+                    Optional.ofNullable(response.headers().get("warning"))
+                            .map(FIELD_ERROR::matcher)
+                            .filter(Matcher::matches)
+                            .map(error -> error.group(1)));
         }
     }
 

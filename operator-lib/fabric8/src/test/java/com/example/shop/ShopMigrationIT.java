@@ -22,6 +22,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.fabric8.Fabric8;
+import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.File;
 import java.io.IOException;
@@ -180,6 +181,50 @@ class ShopMigrationIT {
         assertThat(printTemplate()).doesNotContain("SALES_TAX");
         shop().delete();
         shop().waitUntilCondition(Objects::isNull, 1, MINUTES);
+    }
+
+    /** The Service of the conversion webhook does not exist, as after both operators have been stopped. */
+    @Test
+    void handBackRefusesToEraseTheManagersAndWarnsOfAnUnknownTarget() throws Exception {
+        String version =
+                "served: true, subresources: {status: {}}, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}";
+        kubectl("create -f -", """
+                {apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: tills.example.com},
+                 spec: {group: example.com, scope: Namespaced, names: {kind: Till, plural: tills},
+                        versions: [{name: v1, storage: false, %1$s}, {name: v2, storage: true, %1$s}]}}""".formatted(version));
+        kubectl("wait --for=condition=Established crd/tills.example.com", "");
+        kubectl(
+                "apply --server-side --field-manager=gitops -f -",
+                "{apiVersion: example.com/v1, kind: Till, metadata: {name: a}, spec: {size: 1}}");
+        kubectl(
+                "patch tills.v2.example.com a --subresource=status --type=merge --field-manager=port -p {\"status\":{\"ready\":true}}",
+                "");
+        assertThat(handBack("port formr tills").expect(0))
+                .contains("warning: none of these objects has a manager formr");
+
+        kubectl("patch crd tills.example.com --type=merge --patch-file=/dev/stdin", """
+                spec: {conversion: {strategy: Webhook, webhook: {conversionReviewVersions: [v1],
+                                    clientConfig: {service: {namespace: default, name: stopped}}}}}""");
+        await(
+                "the conversion fails",
+                () -> server.api()
+                        .send(ApiRequest.of(ApiRequest.Method.GET, "/apis/example.com/v1/namespaces/default/tills/a"))
+                        .text()
+                        .contains("conversion webhook"));
+
+        assertThat(handBack("formr former tills").expect(1)).contains("would not store the field managers");
+        assertThat(kubectl("get tills.v2.example.com a --show-managed-fields -o yaml", ""))
+                .contains("manager: gitops", "manager: formr");
+    }
+
+    private String kubectl(String arguments, String input) throws IOException {
+        return Command.of(Programs.kubectl())
+                .with((Object[]) arguments.split(" ", -1))
+                .env("KUBECONFIG", Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig()))
+                .env("KUBECACHEDIR", folder)
+                .input(input)
+                .run(DEADLINE)
+                .expect(0);
     }
 
     private static Plan<Shop.Status> planWithDatabase(Observed<Shop.Spec, Shop.Status> seen) {

@@ -16,6 +16,7 @@ import io.operatorlib.internal.install.HelmChart;
 import io.operatorlib.internal.install.InstallManifest;
 import io.operatorlib.internal.install.InstallOptions;
 import io.operatorlib.internal.install.InstallSettings;
+import io.operatorlib.internal.install.Usage;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderElection;
@@ -430,7 +431,7 @@ public final class Operator {
      *
      * <p>With {@code manifest} and options it prints its {@link #installManifest}, or writes it to {@code --output FILE}.
      * With {@code chart FOLDER} it writes a Helm chart of the same objects, for which {@code --image}, {@code --watch},
-     * {@code --replicas} and {@code --env} set the defaults, and {@code --version} the version.
+     * {@code --replicas} and {@code --env} set the defaults, and {@code --version} the version. With {@code --help} it prints these commands and options.
      *
      * @param arguments the program's arguments
      * @throws IllegalArgumentException if there are other arguments
@@ -438,6 +439,10 @@ public final class Operator {
      *     process does not run in a pod. With {@link Defaults#V0_4}, also after a dry run that is incomplete
      */
     public void run(String... arguments) {
+        if (Usage.isAskedFor(List.of(arguments))) {
+            OperatorProcess.print(Usage.describe(name()));
+            return;
+        }
         List<String> options = Stream.of(arguments).skip(1).toList();
         switch (arguments.length == 0 ? "" : arguments[0]) {
             case "manifest" -> OperatorProcess.print(InstallManifest.run(parts.definition(), options));

@@ -185,6 +185,7 @@ class OperatorProcessIT {
             greet(server, "hello", "a");
             assertThat(printed(https, 0, "dry-run")).contains("hello-page");
             assertThat(there(server, "hello-page")).isFalse();
+            assertThat(printed(https, 0, "--help")).contains("Usage: greeter", "dry-run", "--skip-crds");
             assertThat(printed(https, 1, "definition"))
                     .contains("greeter does not know [definition]")
                     .contains("crds, rbac, dry-run");

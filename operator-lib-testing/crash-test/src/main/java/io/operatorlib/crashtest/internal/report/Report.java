@@ -15,6 +15,7 @@ import io.operatorlib.testing.internal.local.ShellWords;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,10 +39,7 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
         int number = 0;
         for (Finding finding : results.findings()) {
             out.append(++number).append(". ").append(describe(finding.trials().get(0), finding.evidence()));
-            out.append(list(
-                            "   same for: ",
-                            finding.trials().stream().skip(1).map(Trial::name).toList()))
-                    .append('\n');
+            out.append(listOtherTrials(finding)).append('\n');
         }
         out.append(summary()).append('\n');
         for (Verdict verdict : List.of(
@@ -65,6 +63,28 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
         }
         limits().forEach(limit -> out.append(limit).append('\n'));
         return Escape.terminal(out.toString());
+    }
+
+    /** Trials with one cause can have different symptoms. */
+    private static String listOtherTrials(Finding finding) {
+        String shown = firstSymptom(finding.trials().get(0));
+        Map<Boolean, List<Trial>> others = finding.trials().stream()
+                .skip(1)
+                .collect(Collectors.partitioningBy(trial -> firstSymptom(trial).equals(shown)));
+        return list(
+                        "   same for: ",
+                        others.getOrDefault(true, List.of()).stream()
+                                .map(Trial::name)
+                                .toList())
+                + list(
+                        "   same cause, another symptom: ",
+                        others.getOrDefault(false, List.of()).stream()
+                                .map(trial -> trial.name() + " (" + firstSymptom(trial) + ")")
+                                .toList());
+    }
+
+    private static String firstSymptom(Trial trial) {
+        return trial.symptoms().get(0).text();
     }
 
     /** The counts and the warnings, for a test that has passed. */

@@ -380,6 +380,21 @@ class SearchTest {
     }
 
     @Test
+    void aTrialWithAnotherFirstSymptomIsNotCalledTheSame() throws Exception {
+        Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
+        Results results = search(
+                scenario,
+                plan -> plan.faults().isEmpty()
+                        ? "Ready"
+                        : Fault.format(plan.faults()).startsWith("conflict") ? "Stale" : "Failed");
+
+        assertThat(new Report(scenario, results, List.of("crash-test")).text())
+                .contains("1 wrong state in 2 trials")
+                .containsPattern("same cause, another symptom: conflict .*Stale")
+                .doesNotContain("same for");
+    }
+
+    @Test
     void reportsGroupFaultsAndKeepTheOperatorsTextAsText(@TempDir Path folder) throws Exception {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results = search(scenario, plan -> plan.faults().isEmpty() ? "Ready" : "<script>&\"]]>\0\33[2J\uD800");

@@ -95,6 +95,17 @@ public final class Installation {
     }
 
     /**
+     * Lists the admission webhooks in the manifest and the chart, so that the API server rejects their requests until a replica answers. Without
+     * this call, nothing is checked before the first replica has started. The operator then sets only the address and the CA of each webhook.
+     *
+     * <p>Do not call it if your manifest or chart contains a resource that a webhook must admit, or if a script creates one without waiting for the
+     * operator.
+     */
+    public Installation withClosedAdmission() {
+        return new Installation(settings.withClosedAdmission(true));
+    }
+
+    /**
      * Grants a rule in the namespaces that the operator watches. It is for what {@link ControllerOptions} cannot declare,
      * such as {@code bind} on a role, or a subresource that another client uses.
      *

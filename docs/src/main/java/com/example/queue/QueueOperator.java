@@ -59,7 +59,8 @@ final class QueueOperator {
     // region serve
     static Operator withAdmission(Operator operator) {
         return operator.webhookServer(ConversionServer.behindService("queue-operator"))
-                .admission(ADMISSION);
+                .admission(ADMISSION)
+                .installation(operator.installation().withClosedAdmission());
     }
     // endregion
 

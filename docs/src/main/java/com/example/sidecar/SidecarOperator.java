@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Defaults;
+import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.Selection;
 import io.operatorlib.admission.AdmissionRequest;
@@ -29,7 +30,8 @@ public final class SidecarOperator {
     static final AdmissionWebhook<V1Pod> WEBHOOK = AdmissionWebhook.of(
                     Selection.of(V1Pod.class).withLabel(LABEL))
             .looksUp(V1ConfigMap.class, request -> Set.of(settingsOf(request)))
-            .merges(SidecarOperator::addSidecar)
+            .edits(SidecarOperator::addSidecar)
+            .reinvoked()
             .validates(SidecarOperator::validate);
 
     static String settingsOf(AdmissionRequest<V1Pod> request) {
@@ -37,22 +39,27 @@ public final class SidecarOperator {
     }
 
     static V1Pod addSidecar(AdmissionRequest<V1Pod> request) {
-        var mount = new V1VolumeMount().name("logs").mountPath("/logs");
-        var settings = new V1ConfigMapEnvSource().name(settingsOf(request));
-        var added = new V1PodSpec()
-                .addVolumesItem(new V1Volume().name("logs").emptyDir(new V1EmptyDirVolumeSource()))
-                .addInitContainersItem(new V1Container()
-                        .name("logs")
-                        .image("busybox:1.37")
-                        .restartPolicy("Always") // makes an init container a sidecar
-                        .command(List.of("sh", "-c", "trap exit TERM; tail -F \"/logs/$FILE\" & wait"))
-                        .addEnvFromItem(new V1EnvFromSource().configMapRef(settings))
-                        .addVolumeMountsItem(mount));
-        V1Pod pod = request.spec();
-        for (V1Container container : Objects.requireNonNull(pod.getSpec()).getContainers()) {
-            added.addContainersItem(new V1Container().name(container.getName()).addVolumeMountsItem(mount));
+        V1PodSpec pod = Objects.requireNonNull(request.spec().getSpec());
+        List<V1Container> initContainers = Objects.requireNonNull(pod.getInitContainers());
+        var mount = new V1VolumeMount().name("example-logs").mountPath("/logs");
+        if (initContainers.stream().noneMatch(each -> each.getName().equals("example-logs"))) {
+            var settings = new V1ConfigMapEnvSource().name(settingsOf(request));
+            var sidecar = new V1Container()
+                    .name("example-logs")
+                    .image("busybox:1.37")
+                    .restartPolicy("Always") // makes an init container a sidecar
+                    .command(List.of("sh", "-c", "trap exit TERM; tail -F \"/logs/$FILE\" & wait"))
+                    .addEnvFromItem(new V1EnvFromSource().configMapRef(settings))
+                    .addVolumeMountsItem(mount);
+            initContainers.add(0, sidecar);
+            pod.addVolumesItem(new V1Volume().name("example-logs").emptyDir(new V1EmptyDirVolumeSource()));
         }
-        return new V1Pod().spec(added);
+        for (V1Container container : pod.getContainers()) {
+            if (!Objects.requireNonNull(container.getVolumeMounts()).contains(mount)) {
+                container.addVolumeMountsItem(mount);
+            }
+        }
+        return request.spec();
     }
     // endregion
 
@@ -76,7 +83,8 @@ public final class SidecarOperator {
                 .defaults(Defaults.V0_4)
                 .leaderElection(LeaderElection.lease("sidecar-operator"))
                 .webhookServer(ConversionServer.behindService("sidecar-operator"))
-                .admission(WEBHOOK);
+                .admission(WEBHOOK)
+                .installation(Installation.defaults().withClosedAdmission());
     }
 
     public static void main(String[] args) {

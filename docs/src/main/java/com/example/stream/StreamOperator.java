@@ -3,6 +3,7 @@ package com.example.stream;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
+import io.operatorlib.Installation;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.PartialPodTemplate;
@@ -82,7 +83,8 @@ final class StreamOperator {
                 .controller(Controller.of(STREAM)
                         .reconcile(seen -> Plan.of(new StreamStatus(seen.spec().shards()))))
                 .webhookServer(SERVER)
-                .admission(webhook);
+                .admission(webhook)
+                .installation(Installation.defaults().withClosedAdmission());
     }
 
     // region olm

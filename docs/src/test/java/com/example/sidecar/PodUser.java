@@ -92,9 +92,7 @@ record PodUser(KubeClient client) {
 
         String occupied =
                 pod("namespace: default, name: occupied, " + LABELLED).replace("mountPath: /b", "mountPath: /logs");
-        assertThatThrownBy(() -> create(parse(occupied)))
-                .hasMessageContaining(
-                        "the webhook mounts the volume logs at /logs: mount the volume data at another path");
+        assertThatThrownBy(() -> create(parse(occupied))).hasMessageContainingAll("/logs", "must be unique");
 
         JsonObject plain = createPod("namespace: default, name: plain");
         assertThat(hasSidecar(plain)).isFalse();

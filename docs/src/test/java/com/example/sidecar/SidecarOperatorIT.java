@@ -7,6 +7,7 @@ import static com.example.sidecar.PodUser.OWN;
 import static com.example.sidecar.PodUser.PODS;
 import static com.example.sidecar.PodUser.parse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.RealServers;
 import com.google.gson.JsonObject;
@@ -76,6 +77,10 @@ class SidecarOperatorIT {
         try (var server =
                 new KubeApiServerProcess(assets, "--feature-gates=" + (newer ? NEWER_FEATURE + "=true" : ""))) {
             PodUser user = install(server.api());
+            await(() -> assertThatThrownBy(() -> new PodUser(user.client().dryRun())
+                            .createPod("namespace: default, name: early, " + LABELLED))
+                    .as("before the first replica")
+                    .hasMessageContaining("failed calling webhook"));
             Process operator = startOutside(server, folder);
             JsonObject pod;
             try {
@@ -86,6 +91,7 @@ class SidecarOperatorIT {
                     checkNewerField(user);
                 }
                 checkConfigMaps(server.api(), user);
+                checkSecondInjector(server.api(), user);
             } finally {
                 Subprocess.kill(operator);
                 Subprocess.join(operator);
@@ -138,6 +144,20 @@ class SidecarOperatorIT {
         assertThat(PodUser.mountsOf(user.create(pod))).hasSize(3).startsWith(mount);
     }
 
+    private static void checkSecondInjector(KubeApi api, PodUser user) throws Exception {
+        RunningOperator running = Operator.named("z-mesh")
+                .defaults(Defaults.V0_4)
+                .withoutHttpServer()
+                .webhookServer(ConversionServer.at(RealServers.findWebhookUrl(), "mesh"))
+                .admission(Injectors.MESH)
+                .serve(OperatorEnvironment.of(api));
+        try {
+            await(new Injectors(user)::checkRules);
+        } finally {
+            assertThat(running.stop(PATIENCE)).isTrue();
+        }
+    }
+
     /** This operator has no namespace of its own, so it does not leave out {@code default}. */
     private static void checkConfigMaps(KubeApi api, PodUser user) throws Exception {
         var guarded = new GuardedConfigMaps(user);
@@ -171,7 +191,7 @@ class SidecarOperatorIT {
             await(() -> {
                 try (var log = cluster.admin()
                         .send(ApiRequest.of(ApiRequest.Method.GET, PODS.path(Json.key(pod), "log"))
-                                .with("container", "logs"))) {
+                                .with("container", "example-logs"))) {
                     assertThat(log.text()).contains("hello");
                 }
             });

@@ -4,26 +4,36 @@ import static com.example.sidecar.PodUser.LABELLED;
 import static com.example.sidecar.PodUser.OWN;
 import static com.example.sidecar.PodUser.parse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.Defaults;
+import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.admission.AdmissionRequest;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.webhook.AdmissionPhase;
+import io.operatorlib.internal.webhook.AdmissionReviews;
+import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.Checks;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +78,65 @@ class SidecarOperatorTest {
         }
         assertThat(user.checkOutage(pod)).noneMatch(PodUser::hasSidecar);
         guarded.checkOutage();
+    }
+
+    @Test
+    void onlyAStrictServerReinvokesTheWebhookAfterAnotherOne() {
+        var cluster = SimCluster.running(sim, ports -> SidecarOperator.operator());
+        var mesh = new AdmissionRules("z-mesh", List.of(Injectors.MESH), List.of(), Map.of());
+        String url = "https://in-process.invalid/mesh";
+        cluster.server()
+                .webhook(url, review -> new AdmissionReviews(mesh.webhooks()).answer(AdmissionPhase.DEFAULT, review));
+        PodUser user = connect(cluster);
+        user.client()
+                .create(
+                        AdmissionPhase.DEFAULT.kind(),
+                        "",
+                        mesh.configuration(AdmissionPhase.DEFAULT, parse("url: " + url)),
+                        "user");
+        assertThatThrownBy(new Injectors(user)::checkRules).hasMessageContaining("proxy []");
+
+        cluster.server().makeStrict();
+
+        new Injectors(user).checkRules();
+    }
+
+    @Test
+    void theChecksFindAFunctionThatAddsSomethingTwice() throws Throwable {
+        var careless = AdmissionWebhook.of(Selection.of(V1Pod.class).withLabel(SidecarOperator.LABEL))
+                .edits(request -> {
+                    Objects.requireNonNull(request.spec().getSpec())
+                            .getContainers()
+                            .get(0)
+                            .addArgsItem("--agent");
+                    return request.spec();
+                });
+
+        assertThatThrownBy(() -> checkRepeatedEdits(careless))
+                .hasMessageContainingAll("changes spec.containers[0].args", "exempt(\"repeatedEdits\", \"pods\"");
+        checkRepeatedEdits(SidecarOperator.WEBHOOK);
+    }
+
+    private static void checkRepeatedEdits(AdmissionWebhook<V1Pod> webhook) throws Throwable {
+        var scenario = ChaosScenario.ofOperator(
+                        "injector",
+                        () -> Operator.named("injector")
+                                .defaults(Defaults.V0_4)
+                                .webhookServer(ConversionServer.behindService("injector"))
+                                .admission(webhook))
+                .given(PodUser.SETTINGS)
+                .given(PodUser.pod("name: web, " + LABELLED))
+                .eventually(
+                        "the pod exists",
+                        cluster -> cluster.get("/api/v1/namespaces/default/pods/web")
+                                .isPresent());
+        Checks.V0_5
+                .tests(scenario)
+                .filter(test -> test.getDisplayName().equals("repeatedEdits"))
+                .findFirst()
+                .orElseThrow()
+                .getExecutable()
+                .execute();
     }
 
     @Test
@@ -118,7 +187,11 @@ class SidecarOperatorTest {
     void theManifestGrantsNothingOnPodsAndDeclaresTheSelectorsForAnotherManager() {
         assertThat(SidecarOperator.operator().installManifest("--image=a"))
                 .contains("MutatingWebhookConfiguration", "configmaps")
-                .doesNotContain("pods", "customresourcedefinitions");
+                .doesNotContain("customresourcedefinitions");
+        assertThat(YamlReader.STRICT.objects(SidecarOperator.operator().installManifest("--image=a")))
+                .filteredOn(object -> Json.text(object, "kind").endsWith("Role"))
+                .isNotEmpty()
+                .noneMatch(role -> role.toString().contains("pods"));
         String manifest = SidecarOperator.operator()
                 .webhookServer(ConversionServer.behindService(OWN).managedElsewhere(Path.of("certs")))
                 .installManifest("--image=a", "--namespace=tools", "--watch=shop");

@@ -19,6 +19,16 @@ public final class AdmissionInternals {
         return Optional.ofNullable(webhook.settings().merger());
     }
 
+    /** The function given to {@link AdmissionWebhook#edits}. */
+    public static <S> Optional<Function<AdmissionRequest<S>, S>> editorOf(AdmissionWebhook<S> webhook) {
+        return Optional.ofNullable(webhook.settings().editor());
+    }
+
+    /** Tells whether {@link AdmissionWebhook#reinvoked} was called. */
+    public static boolean isReinvoked(AdmissionWebhook<?> webhook) {
+        return webhook.settings().reinvoked();
+    }
+
     /** The labels that select the objects of a built-in kind; empty for a custom kind. */
     public static Map<String, String> selectorOf(AdmissionWebhook<?> webhook) {
         return webhook.settings().selector();

@@ -73,7 +73,7 @@ public final class AdmissionWebhook<S> {
      *
      * <pre>{@code
      * AdmissionWebhook.of(Selection.of(V1Pod.class).withLabel("example.com/agent"))
-     *         .merges(request -> new V1Pod().spec(new V1PodSpec().addInitContainersItem(sidecar)))
+     *         .edits(request -> addSidecar(request.spec()))
      * }</pre>
      *
      * <p>The operator's own namespace and {@code kube-system} are left out, so that their pods start while the operator is down. The
@@ -88,18 +88,55 @@ public final class AdmissionWebhook<S> {
     }
 
     /**
-     * Sets the function that changes a new object of a built-in kind. It returns an object with only the fields to add or to overwrite.
+     * Sets the function that changes a new object of a built-in kind. It gets its own copy of the object, and returns the whole object as it
+     * is to be stored. Fields that client-java does not know stay. The function is not called for updates.
+     *
+     * <pre>{@code
+     * webhook.edits(request -> {
+     *     V1PodSpec pod = request.spec().getSpec();
+     *     if (!hasProxy(pod)) {
+     *         pod.getInitContainers().add(0, proxy());
+     *     }
+     *     return request.spec();
+     * })
+     * }</pre>
+     *
+     * <p>The object may have your changes already: as a copy of an admitted one, or because the webhook is {@link #reinvoked}. So check first.
+     *
+     * @throws IllegalStateException if there is such a function already, or one for {@link #merges}, or the kind is a custom one
+     */
+    public AdmissionWebhook<S> edits(Function<AdmissionRequest<S>, S> function) {
+        requireOnlyMutation("edits");
+        requireFirst(settings.editor(), "edits");
+        return new AdmissionWebhook<>(settings.withEditor(function));
+    }
+
+    /**
+     * Has the API server call the function of {@link #edits} once more if something else changes the object after it, for example if another
+     * webhook adds a container. This is Kubernetes' reinvocation policy {@code IfNeeded}.
+     *
+     * @throws IllegalStateException if {@link #edits} has not been called
+     */
+    public AdmissionWebhook<S> reinvoked() {
+        if (settings.editor() == null) {
+            throw new IllegalStateException(
+                    "reinvoked() is for the function of edits(...): call that first for " + kind());
+        }
+        return new AdmissionWebhook<>(settings.withReinvoked(true));
+    }
+
+    /**
+     * Like {@link #edits}, which new webhooks should use: a merge cannot remove or reorder anything, and overwrites a user's volume that has the
+     * name of yours. The function returns an object with only the fields to add or to overwrite.
      * All other fields stay, also those that client-java does not know. The function is not called for updates.
      *
      * <p>Items of a list, such as containers, variables and mounts, are merged into the item with the same key, or else appended. So
      * merging the same result again changes nothing. A list of plain values, such as {@code args}, is replaced; finalizers are added.
      *
-     * @throws IllegalStateException if there is such a function already, or the kind is a custom one
+     * @throws IllegalStateException if there is such a function already, or one for {@link #edits}, or the kind is a custom one
      */
     public AdmissionWebhook<S> merges(Function<AdmissionRequest<S>, S> function) {
-        if (settings.selector().isEmpty()) {
-            throw new IllegalStateException("merges(...) is for built-in kinds: use defaults(...) for " + kind());
-        }
+        requireOnlyMutation("merges");
         requireFirst(settings.merger(), "merges");
         return new AdmissionWebhook<>(settings.withMerger(function));
     }
@@ -193,9 +230,19 @@ public final class AdmissionWebhook<S> {
         return new AdmissionWebhook<>(settings.withLookups(all));
     }
 
+    private void requireOnlyMutation(String method) {
+        if (settings.selector().isEmpty()) {
+            throw new IllegalStateException(method + "(...) is for built-in kinds: use defaults(...) for " + kind());
+        }
+        if ((method.equals("edits") ? settings.merger() : settings.editor()) != null) {
+            throw new IllegalStateException(
+                    "the webhook of " + kind() + " has merges(...) and edits(...): make all changes in edits");
+        }
+    }
+
     private void requireCustomKind(String method) {
         if (!settings.selector().isEmpty()) {
-            throw new IllegalStateException(method + "(...) is for custom kinds: use merges(...) for " + kind());
+            throw new IllegalStateException(method + "(...) is for custom kinds: use edits(...) for " + kind());
         }
     }
 

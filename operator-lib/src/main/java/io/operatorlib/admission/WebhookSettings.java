@@ -23,6 +23,13 @@ abstract class WebhookSettings<S> {
 
     abstract @Nullable Function<AdmissionRequest<S>, S> merger();
 
+    abstract @Nullable Function<AdmissionRequest<S>, S> editor();
+
+    @Value.Default
+    boolean reinvoked() {
+        return false;
+    }
+
     abstract Map<String, String> selector();
 
     abstract List<String> metadataKeys();

@@ -33,6 +33,7 @@ import io.operatorlib.testing.apiserver.RoleUse;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.Manifests;
+import io.operatorlib.testing.internal.SecondEdits;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.SimInstallation;
 import io.operatorlib.testing.internal.api.ErrorStatus;
@@ -98,6 +99,7 @@ public final class SimCluster {
     boolean dropsUnknownFields;
     boolean collects;
     List<Conversion<?, ?>> conversions = List.of();
+    final SecondEdits secondEdits = new SecondEdits();
     final Set<String> byWorkloads = new HashSet<>();
     UnaryOperator<String> readFilter = UnaryOperator.identity();
     BiFunction<ApiRequest, ApiWatch, ApiWatch> watchFilter = (request, watch) -> watch;
@@ -169,7 +171,7 @@ public final class SimCluster {
         var definition = new OperatorInternals(operator.apply(sim.ports()));
         var installation = new SimInstallation(definition);
         var cluster = new SimCluster(sim, installation.account());
-        installation.install(cluster.server);
+        installation.install(cluster.server, sim.strict ? Optional.of(cluster.secondEdits) : Optional.empty());
         cluster.conversions = definition.conversions();
         cluster.operator(
                 ports -> new OperatorInternals(operator.apply(ports)).start(ports.environment()),

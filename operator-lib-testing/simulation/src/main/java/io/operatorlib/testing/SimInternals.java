@@ -10,6 +10,7 @@ import io.operatorlib.spi.Tracing;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Findings;
 import io.operatorlib.testing.internal.Journal;
+import io.operatorlib.testing.internal.SecondEdits;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.Stages;
 import java.util.List;
@@ -99,6 +100,11 @@ public final class SimInternals {
         /** The stages of the run. */
         public static Stages stages(Sim sim) {
             return sim.kernel.stages();
+        }
+
+        /** What the webhooks of an operator that {@link SimCluster#running} has installed do at a second call, in a strict run. */
+        public static SecondEdits secondEdits(SimCluster cluster) {
+            return cluster.secondEdits;
         }
 
         /** The conversions of an operator that {@link SimCluster#running} has installed. */

@@ -9,7 +9,7 @@ class InProcessIngressTest extends IngressContract {
     private final ApiServer server = ApiServer.create(new RealScheduler());
 
     InProcessIngressTest() {
-        server.validateIngresses();
+        server.makeStrict();
     }
 
     @Override

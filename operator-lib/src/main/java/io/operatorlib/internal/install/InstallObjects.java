@@ -10,7 +10,6 @@ import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.AdmissionService;
 import io.operatorlib.internal.yaml.YamlReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -171,37 +170,57 @@ final class InstallObjects {
                 .toList();
     }
 
-    /** Without webhooks, which the operator adds with its certificate. They are installed so that they are uninstalled. */
+    /**
+     * The webhook configurations, without a CA bundle. By default they are empty: the operator adds its webhooks, and they are installed only so that
+     * they are uninstalled.
+     */
     List<JsonObject> webhookConfigurations() {
-        ConversionServer webhook = operator.webhook();
-        var configurations = new ArrayList<JsonObject>();
-        if (webhook != null && operator.managedElsewhere()) {
-            return declareWebhooks(webhook.namespace(options.namespace()));
+        if (operator.webhook() == null || !operator.admits()) {
+            return List.of();
         }
-        if (webhook != null && operator.admits()) {
-            for (AdmissionPhase phase : AdmissionPhase.values()) {
-                JsonObject empty =
-                        object(phase.kind().apiVersion(), phase.kind().kind(), operator.name());
-                Json.object(empty, "metadata")
-                        .add("annotations", entry(AdmissionService.ANNOTATION, AdmissionService.nameFor(webhook)));
-                configurations.add(empty);
-            }
+        ConversionServer server = operator.webhook().namespace(options.namespace());
+        if (operator
+                .managedElsewhere()) { // by a program that adds only the CA bundle, or that copies the webhooks into an
+            // OLM bundle
+            return Stream.of(AdmissionPhase.values())
+                    .map(phase -> Json.merged(
+                                    emptyConfiguration(phase), declareWebhooks(phase, server, server.service()))
+                            .getAsJsonObject())
+                    .filter(configuration ->
+                            !Json.list(configuration, "webhooks").isEmpty())
+                    .toList();
         }
-        return configurations;
+        return Stream.of(AdmissionPhase.values())
+                .map(phase -> ownConfiguration(phase, server))
+                .toList();
     }
 
-    /** The configurations for a program that adds only the CA bundle, or that copies the webhooks into an OLM bundle. */
-    private List<JsonObject> declareWebhooks(ConversionServer server) {
+    private JsonObject ownConfiguration(AdmissionPhase phase, ConversionServer server) {
+        String service = AdmissionService.nameFor(server);
+        JsonObject configuration = emptyConfiguration(phase);
+        JsonObject annotations = entry(AdmissionService.ANNOTATION, service);
+        Json.object(configuration, "metadata").add("annotations", annotations);
+        if (operator.settings().closedAdmission()) {
+            annotations.addProperty(AdmissionRules.DECLARED, "true");
+            JsonArray webhooks = declareWebhooks(phase, server, service).getAsJsonArray("webhooks");
+            if (!webhooks
+                    .isEmpty()) { // the API server drops an empty list, which a GitOps tool would see as a difference
+                configuration.add("webhooks", webhooks);
+            }
+        }
+        return configuration;
+    }
+
+    private JsonObject emptyConfiguration(AdmissionPhase phase) {
+        return object(phase.kind().apiVersion(), phase.kind().kind(), operator.name());
+    }
+
+    /** The chart's {@code objects.yaml} replaces the namespaces in the result. */
+    private JsonObject declareWebhooks(AdmissionPhase phase, ConversionServer server, String service) {
         AdmissionRules own = operator.admission();
-        var rules = new AdmissionRules(own.name(), own.webhooks(), options.watched(), own.namespaceLabels())
-                .runningIn(server.namespace());
-        return Stream.of(AdmissionPhase.values())
-                .map(phase -> Json.merged(
-                                object(phase.kind().apiVersion(), phase.kind().kind(), operator.name()),
-                                rules.configuration(phase, phase.locate(server, server.service())))
-                        .getAsJsonObject())
-                .filter(configuration -> !Json.list(configuration, "webhooks").isEmpty())
-                .toList();
+        return new AdmissionRules(own.name(), own.webhooks(), options.watched(), own.namespaceLabels())
+                .runningIn(server.namespace())
+                .configuration(phase, phase.locate(server, service));
     }
 
     private Stream<JsonObject> services(ConversionServer webhook) {

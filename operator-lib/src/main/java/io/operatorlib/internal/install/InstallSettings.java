@@ -54,6 +54,12 @@ public abstract class InstallSettings {
         return true;
     }
 
+    /** Whether the webhook configurations list the webhooks, so that they apply before any replica has run. */
+    @Value.Default
+    public boolean closedAdmission() {
+        return false;
+    }
+
     /** Contents by path. */
     public abstract Map<String, String> chartFiles();
 

@@ -1,6 +1,8 @@
 package io.operatorlib.internal.webhook;
 
+import static io.operatorlib.admission.AdmissionInternals.editorOf;
 import static io.operatorlib.admission.AdmissionInternals.mergerOf;
+import static io.operatorlib.admission.AdmissionInternals.selectorOf;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.admission.AdmissionWebhook;
@@ -47,9 +49,12 @@ public enum AdmissionPhase {
         return new KindRef("admissionregistration.k8s.io", "v1", configuration, KindRef.pluralOf(configuration), false);
     }
 
-    /** What a webhook does in this phase, and to which resource, as in {@code validate.sites.example.com}. */
+    /**
+     * What a webhook does in this phase, and to which resource, as in {@code validate.sites.example.com}. A move from {@code merges} to {@code edits}
+     * keeps the name, by which the entry keeps what a platform has added to it.
+     */
     String nameOf(AdmissionWebhook<?> webhook) {
-        return (this == DEFAULT && mergerOf(webhook).isPresent() ? "merge" : verb) + "." + resourceOf(webhook);
+        return (this == DEFAULT && !selectorOf(webhook).isEmpty() ? "merge" : verb) + "." + resourceOf(webhook);
     }
 
     /** The plural of a webhook's kind, with its group if it has one. */
@@ -68,6 +73,7 @@ public enum AdmissionPhase {
                 ? webhook.defaulter().isPresent()
                         || webhook.labeler().isPresent()
                         || mergerOf(webhook).isPresent()
+                        || editorOf(webhook).isPresent()
                 : webhook.validator().isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.webhook;
 
+import static io.operatorlib.admission.AdmissionInternals.editorOf;
 import static io.operatorlib.admission.AdmissionInternals.mergerOf;
 import static io.operatorlib.admission.AdmissionInternals.selectorOf;
 
@@ -257,13 +258,13 @@ public final class AdmissionReviews {
                 sent.add("spec", spec);
             }
         });
-        mergerOf(webhook).ifPresent(merger -> {
-            JsonObject merged = ObjectMerge.merge(sent, codec.encodeObject(result(merger.apply(request))));
-            merged.asMap().forEach((field, value) -> {
-                if (!Json.equal(sent.get(field), value)) {
-                    patch.add(set("/" + field, value));
-                }
-            });
+        mergerOf(webhook)
+                .ifPresent(merger -> patch.addAll(
+                        replace(sent, ObjectMerge.merge(sent, codec.encodeObject(result(merger.apply(request)))))));
+        editorOf(webhook).ifPresent(editor -> {
+            JsonObject before = codec.encodeObject(request.spec());
+            JsonObject after = codec.encodeObject(result(editor.apply(request)));
+            patch.addAll(replace(sent, SpecChanges.applyByKeys(sent, before, after)));
         });
         webhook.labeler().ifPresent(labeler -> {
             AdmissionRequest<S> defaulted =
@@ -282,6 +283,23 @@ public final class AdmissionReviews {
                     "patch", Base64.getEncoder().encodeToString(patch.toString().getBytes(StandardCharsets.UTF_8)));
         }
         return response;
+    }
+
+    /** The JSON patch from one object to another. */
+    private static JsonArray replace(JsonObject sent, JsonObject wanted) {
+        var patch = new JsonArray();
+        wanted.asMap().forEach((field, value) -> {
+            if (!Json.equal(sent.get(field), value)) {
+                patch.add(set("/" + field, value));
+            }
+        });
+        sent.keySet().stream().filter(field -> !wanted.has(field)).forEach(field -> {
+            var operation = new JsonObject();
+            operation.addProperty("op", "remove");
+            operation.addProperty("path", "/" + field);
+            patch.add(operation);
+        });
+        return patch;
     }
 
     private static JsonObject set(String path, JsonElement value) {

@@ -1,5 +1,7 @@
 package io.operatorlib.internal.webhook;
 
+import static io.operatorlib.admission.AdmissionInternals.editorOf;
+import static io.operatorlib.admission.AdmissionInternals.isReinvoked;
 import static io.operatorlib.admission.AdmissionInternals.selectorOf;
 
 import com.google.gson.JsonArray;
@@ -37,6 +39,9 @@ public record AdmissionRules(
     /** Records {@link #excluded}, because the expression of an earlier run looks like one that a platform has added. */
     private static final String EXCLUDED = "operatorlib.io/excluded-namespaces";
 
+    /** Marks a configuration whose webhooks a manifest lists. The operator sets only their {@code clientConfig}. */
+    public static final String DECLARED = "operatorlib.io/declared-webhooks";
+
     /** For an operator without admission webhooks. */
     public static final AdmissionRules NONE = new AdmissionRules("", List.of(), List.of(), Map.of());
 
@@ -65,7 +70,7 @@ public record AdmissionRules(
             if (Stream.of(AdmissionPhase.values())
                     .noneMatch(phase -> phase.usedBy(webhook) || phase.getsDeletions(webhook))) {
                 throw new IllegalArgumentException("the admission webhook of " + webhook.kind() + " does nothing: add "
-                        + (selectorOf(webhook).isEmpty() ? ".defaults(...)" : ".merges(...)") + " or .validates(...)");
+                        + (selectorOf(webhook).isEmpty() ? ".defaults(...)" : ".edits(...)") + " or .validates(...)");
             }
             if (!names.add(AdmissionPhase.VALIDATE.nameOf(webhook))) {
                 throw new IllegalArgumentException(
@@ -203,6 +208,10 @@ public record AdmissionRules(
         entry.addProperty("sideEffects", "None");
         entry.addProperty("timeoutSeconds", TIMEOUT_SECONDS);
         entry.add("admissionReviewVersions", Json.array(List.of("v1")));
+        // for other functions, the policy is left to administrators
+        if (phase == AdmissionPhase.DEFAULT && editorOf(webhook).isPresent()) {
+            entry.addProperty("reinvocationPolicy", isReinvoked(webhook) ? "IfNeeded" : "Never");
+        }
         return entry;
     }
 

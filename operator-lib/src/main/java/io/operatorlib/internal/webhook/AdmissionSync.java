@@ -1,5 +1,6 @@
 package io.operatorlib.internal.webhook;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
@@ -24,7 +25,8 @@ import org.slf4j.Logger;
  *
  * <p><b>Guarantees.</b> A configuration that is up to date is not written. Neither is one that leads to a Service in another
  * namespace: it belongs to another installation. A phase without webhooks has an empty configuration, which removes the
- * webhooks of an earlier release. Expressions, match conditions and fields that others add to a webhook stay.
+ * webhooks of an earlier release. Expressions, match conditions and fields that others add to a webhook stay. If a manifest lists the webhooks,
+ * only their address and CA bundle are written: an old replica then undoes no upgrade, and the next server-side apply meets no conflict.
  *
  * <p><b>Limits.</b> Two releases with different webhooks overwrite each other's entries until one of them has ended.
  */
@@ -95,7 +97,10 @@ final class AdmissionSync {
                 JsonObject config = clientConfig(phase, services.choose(found), bundle);
                 trusted &= live.filter(present -> trusts(present, Json.text(config, "caBundle")))
                         .isPresent();
-                JsonObject wanted = AdmissionRules.withAdditions(rules.configuration(phase, config), found);
+                JsonObject wanted = Json.text(found, "metadata", "annotations", AdmissionRules.DECLARED)
+                                .equals("true")
+                        ? withClientConfig(found, config)
+                        : AdmissionRules.withAdditions(rules.configuration(phase, config), found);
                 if (live.isEmpty() || !same(live.get(), wanted)) {
                     writes.add(() -> write(phase.kind(), key, live, wanted));
                 }
@@ -110,6 +115,15 @@ final class AdmissionSync {
         problem = "";
         registered = true;
         return trusted;
+    }
+
+    private static JsonObject withClientConfig(JsonObject live, JsonObject config) {
+        var entries = new JsonArray();
+        Json.objects(live, "webhooks").forEach(entry -> entries.add(Json.with(entry, "clientConfig", config)));
+        var configuration = new JsonObject();
+        configuration.add("metadata", new JsonObject());
+        configuration.add("webhooks", entries);
+        return configuration;
     }
 
     private static boolean trusts(JsonObject live, String caBundle) {

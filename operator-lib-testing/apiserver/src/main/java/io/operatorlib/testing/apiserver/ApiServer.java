@@ -287,9 +287,12 @@ public final class ApiServer {
         return store.revision();
     }
 
-    /** Refuses an invalid Ingress from now on, as Kubernetes does. Without this call, only its metadata is validated. */
-    public void validateIngresses() {
-        verbs.validateIngresses();
+    /**
+     * From now on, does two more things that Kubernetes does: refuses an invalid Ingress, and calls a mutating webhook with the reinvocation policy
+     * {@code IfNeeded} again. {@code Checks.V0_5} turns this on.
+     */
+    public void makeStrict() {
+        verbs.makeStrict();
     }
 
     /** Forgets all past changes, as a compaction of etcd does. Requests for an older revision then fail with 410. */

@@ -141,7 +141,7 @@ class RulesTest {
         var scenario = Shops.scenario(Bug.NONE);
 
         assertThatThrownBy(() -> scenario.exempt("outages", "*", "intended"))
-                .hasMessageContaining("only [" + String.join(", ", RULES) + ", busyObjects]");
+                .hasMessageContaining("only [" + String.join(", ", RULES) + ", busyObjects, repeatedEdits]");
         assertThatThrownBy(() -> scenario.exempt("links", "*", " ")).hasMessageContaining("give the reason");
     }
 

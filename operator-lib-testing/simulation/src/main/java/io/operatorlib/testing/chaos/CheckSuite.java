@@ -75,7 +75,7 @@ final class CheckSuite<W> {
                     SimInternals.Unstable.external(sim).followCalls();
                     SimInternals.Unstable.makeStrict(sim);
                 })
-                .afterFixture((sim, cluster) -> cluster.server().validateIngresses());
+                .afterFixture((sim, cluster) -> cluster.server().makeStrict());
     }
 
     /** The built-in resources that the operator writes, and of which the API server validates only the metadata. */

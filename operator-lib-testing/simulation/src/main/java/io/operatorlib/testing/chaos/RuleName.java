@@ -12,6 +12,7 @@ import io.operatorlib.testing.internal.rules.LostStatus;
 import io.operatorlib.testing.internal.rules.LostValues;
 import io.operatorlib.testing.internal.rules.MountedFiles;
 import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
+import io.operatorlib.testing.internal.rules.RepeatedEdits;
 import io.operatorlib.testing.internal.rules.StartOrder;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
@@ -30,7 +31,8 @@ enum RuleName {
     MOUNTED_FILES("it needs a mounted ConfigMap or Secret, and a field or an edit"),
     LOST_STATUS("the operator runs no Job and no action"),
     REGENERATED_SECRETS("the operator makes no Secret for a pod or an external system"),
-    BUSY_OBJECTS("it needs SimulatedKind.busyFor");
+    BUSY_OBJECTS("it needs SimulatedKind.busyFor"),
+    REPEATED_EDITS("it needs an object that AdmissionWebhook.edits changes");
 
     /** Why a scenario can have no trials. */
     final String whyNone;
@@ -51,6 +53,7 @@ enum RuleName {
             case LOST_STATUS -> LostStatus.trials(survey, judge);
             case REGENERATED_SECRETS -> RegeneratedSecrets.trials(survey, judge);
             case BUSY_OBJECTS -> BusyObjects.trials(survey, judge);
+            case REPEATED_EDITS -> RepeatedEdits.trials(survey, judge);
         };
     }
 

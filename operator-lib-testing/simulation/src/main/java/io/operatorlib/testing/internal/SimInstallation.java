@@ -5,6 +5,7 @@ import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Namespace;
 import io.operatorlib.OperatorInternals;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.admission.AdmissionInternals;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -17,6 +18,8 @@ import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Installs what an operator has in a real cluster into a simulated one: its generated roles, and its webhooks. */
 public final class SimInstallation {
@@ -38,8 +41,12 @@ public final class SimInstallation {
                 .orElseThrow();
     }
 
-    /** Creates the roles with their namespaces, and answers the webhooks in this process, also while the operator is down. */
-    public void install(ApiServer server) {
+    /**
+     * Creates the roles with their namespaces, and answers the webhooks in this process, also while the operator is down.
+     *
+     * @param secondEdits repeats each call of a function of {@code edits}
+     */
+    public void install(ApiServer server, Optional<SecondEdits> secondEdits) {
         var client = new KubeClient(server.as(Caller.ADMIN));
         for (JsonObject object : manifest) {
             if (Json.text(object, "apiVersion").startsWith("rbac.")) {
@@ -74,11 +81,24 @@ public final class SimInstallation {
             var reviews = new AdmissionReviews(rules, server.as(inside ? account() : Caller.ADMIN));
             for (AdmissionPhase phase : AdmissionPhase.values()) {
                 String url = "https://in-process.invalid/" + rules.name() + phase.path();
-                server.webhook(url, review -> reviews.answer(phase, review));
+                UnaryOperator<String> webhook = review -> reviews.answer(phase, review);
+                server.webhook(url, review -> {
+                    String answer = webhook.apply(review);
+                    secondEdits
+                            .filter(any -> isEdited(Json.parse(review)))
+                            .ifPresent(second -> second.repeat(webhook, Json.parse(review), answer));
+                    return answer;
+                });
                 JsonObject config =
                         rules.configuration(phase, Json.with(new JsonObject(), "url", new JsonPrimitive(url)));
                 client.apply(phase.kind(), new ResourceKey("", rules.name()), config, "test", true);
             }
         }
+    }
+
+    private boolean isEdited(JsonObject review) {
+        return operator.admission().stream()
+                .anyMatch(webhook -> AdmissionInternals.editorOf(webhook).isPresent()
+                        && webhook.kind().kind().equals(Json.text(review, "request", "kind", "kind")));
     }
 }

@@ -6,12 +6,16 @@ import static io.operatorlib.enginetests.install.Operators.container;
 import static io.operatorlib.enginetests.install.Operators.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PolicyRule;
 import io.operatorlib.Controller;
 import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.Selection;
 import io.operatorlib.Shard;
+import io.operatorlib.admission.AdmissionRequest;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.enginetests.conversion.Websites;
@@ -86,6 +90,28 @@ class GeneratedChartIT {
                 "-n a --set watchNamespaces={a},webhookPort=10250",
                 "--skip-crds --namespace=a --watch=a --env=OPERATORLIB_WEBHOOK_PORT=10250");
         run(helm, 0, "lint --strict .");
+    }
+
+    @ParameterizedTest
+    @MethodSource("helms")
+    void listedWebhooksFollowTheNamespacesOfTheRelease(Path helm) throws Exception {
+        Operator closed = FULL.admission(
+                        AdmissionWebhook.of(Selection.of(V1Pod.class).withLabel("agent"))
+                                .edits(AdmissionRequest::spec))
+                .installation(FULL.installation().withClosedAdmission());
+
+        assertSame(helm, closed, "-n tools", "--skip-crds --namespace=tools");
+        assertSame(
+                helm,
+                closed,
+                "-n kube-system --set watchNamespaces={a,b}",
+                "--skip-crds --namespace=kube-system --watch=a,b");
+        assertSame(
+                helm,
+                closed.namespaces(List.of("a")),
+                "-n tools --set watchNamespaces={b}",
+                "--skip-crds --namespace=tools --watch=b");
+        assertThat(run(helm, 0, "template . -n tools")).contains("merge.pods.web", "NotIn");
     }
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param asksExternal the same, or by a command in a pod
  * @param polls whether it polls an external system
  * @param hasSlowObjects whether it writes objects of a simulated kind that is slow
+ * @param editsObjects whether its webhook changes an object with {@code edits}
  * @param effectsOfSetup the number of its effects from the setup to the first edit
  */
 public record Dependencies(
@@ -28,6 +29,7 @@ public record Dependencies(
         boolean asksExternal,
         boolean polls,
         boolean hasSlowObjects,
+        boolean editsObjects,
         int effectsOfSetup,
         List<Conversion<?, ?>> conversions) {
 
@@ -90,6 +92,7 @@ public record Dependencies(
                     stage.external().wasAsked(),
                     !stage.external().polled().isEmpty(),
                     stage.external().slowObjects().wereUsed(),
+                    SimInternals.Unstable.secondEdits(stage.cluster).wereTried(),
                     effectsOfSetup,
                     SimInternals.Unstable.conversions(stage.cluster));
         }

@@ -11,6 +11,25 @@
 {{- $objects = prepend $objects (dict "apiVersion" "v1" "kind" "Namespace" "metadata" (dict "name" .Release.Namespace)) }}
 {{- end }}
 
+{{- /* A listed webhook covers the watched namespaces. One for a built-in kind leaves out the operator's own pods. */}}
+{{- range $operator.webhookConfigurations }}
+{{- range .webhooks }}
+{{- $_ := set .clientConfig.service "namespace" $.Release.Namespace }}
+{{- $expressions := list }}
+{{- with $.Values.watchNamespaces }}
+{{- $expressions = append $expressions (dict "key" "kubernetes.io/metadata.name" "operator" "In" "values" (uniq .)) }}
+{{- end }}
+{{- if .objectSelector }}
+{{- range uniq (list "kube-system" $.Release.Namespace) }}
+{{- $expressions = append $expressions (dict "key" "kubernetes.io/metadata.name" "operator" "NotIn" "values" (list .)) }}
+{{- end }}
+{{- end }}
+{{- $_ = unset .namespaceSelector "matchExpressions" }}
+{{- if $expressions }}
+{{- $_ = set .namespaceSelector "matchExpressions" $expressions }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- /* A missing value has its default: after helm upgrade --reuse-values, new values are missing. */}}
 {{- $optional := $operator.webhookConfigurations }}
 {{- $hasBudget := ternary .Values.podDisruptionBudget $operator.budgetByDefault (kindIs "bool" .Values.podDisruptionBudget) }}

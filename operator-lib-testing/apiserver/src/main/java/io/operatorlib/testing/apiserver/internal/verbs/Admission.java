@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -31,7 +32,7 @@ import java.util.function.Supplier;
  * <p><b>Flow.</b> The mutating webhooks change the object, one after the other → the server validates it → the validating
  * webhooks accept or refuse it.
  *
- * <p><b>Limits.</b> A webhook is called once for each request, also with the reinvocation policy {@code IfNeeded}. The
+ * <p><b>Limits.</b> Only a strict server follows the reinvocation policy {@code IfNeeded}, and only after a change by another webhook. The
  * deletion of a collection calls none. Only objects of custom kinds are converted to the version of a webhook.
  */
 final class Admission {
@@ -43,7 +44,8 @@ final class Admission {
     static final Admission NONE = new Admission(Optional.empty());
 
     /** The request, and what is needed to ask about it. */
-    private record Request(Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {}
+    private record Request(
+            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind, boolean reinvokes) {}
 
     private final Optional<Request> request;
     private final List<String> warnings = new ArrayList<>();
@@ -53,10 +55,11 @@ final class Admission {
     }
 
     /** The admission of a request: {@link #NONE} where the cluster has no webhooks, or they must not be asked. */
-    static Admission of(Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {
+    static Admission of(
+            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind, boolean reinvokes) {
         boolean any = store.any(MUTATING + GROUP, "") || store.any(VALIDATING + GROUP, "");
         boolean asked = call.mutating() && any && !kind.group().equals(GROUP.substring(1));
-        return asked ? new Admission(Optional.of(new Request(store, client, caller, call, kind))) : NONE;
+        return asked ? new Admission(Optional.of(new Request(store, client, caller, call, kind, reinvokes))) : NONE;
     }
 
     /** Warnings of the webhooks, for the reply. */
@@ -65,24 +68,45 @@ final class Admission {
     }
 
     /**
-     * The object as the mutating webhooks change it.
+     * The object as the mutating webhooks change it. In a second and last round, those with the policy {@code IfNeeded} are called again if
+     * another one has changed the object since their call.
      *
      * @param old the object before an update; empty for a creation
      */
     JsonObject mutated(JsonObject object, JsonObject old) {
+        List<JsonObject> webhooks = webhooks(MUTATING);
+        var called = new BitSet();
+        var outdated = new BitSet();
         JsonObject now = object;
-        for (JsonObject webhook : webhooks(MUTATING)) {
-            if (matches(webhook, now, old)) {
-                String version = version(webhook, operation(now, old)).orElseThrow();
-                JsonObject sent = converted(now, version);
-                JsonElement patch = ask(webhook, review(sent, converted(old, version), version));
-                if (!patch.isJsonNull()) {
-                    ServedKind kind = request.orElseThrow().kind();
-                    now = kind.rules().defaulted(converted(JsonPatch.apply(sent, patch), kind.version()));
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < webhooks.size(); i++) {
+                JsonObject webhook = webhooks.get(i);
+                if ((round == 0 || outdated.get(i)) && matches(webhook, now, old)) {
+                    called.clear(i);
+                    JsonObject changed = mutate(webhook, now, old);
+                    if (!changed.equals(now)) {
+                        outdated.or(called);
+                    }
+                    called.set(
+                            i,
+                            request.orElseThrow().reinvokes()
+                                    && Json.string(webhook, "reinvocationPolicy")
+                                            .equals("IfNeeded"));
+                    now = changed;
                 }
             }
         }
         return now;
+    }
+
+    private JsonObject mutate(JsonObject webhook, JsonObject object, JsonObject old) {
+        String version = version(webhook, operation(object, old)).orElseThrow();
+        JsonObject sent = converted(object, version);
+        JsonElement patch = ask(webhook, review(sent, converted(old, version), version));
+        ServedKind kind = request.orElseThrow().kind();
+        return patch.isJsonNull()
+                ? object
+                : kind.rules().defaulted(converted(JsonPatch.apply(sent, patch), kind.version()));
     }
 
     /**

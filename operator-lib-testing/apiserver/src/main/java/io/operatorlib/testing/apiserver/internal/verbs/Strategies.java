@@ -28,7 +28,7 @@ final class Strategies {
     private final Identities identities;
     private final ServiceAddresses addresses;
 
-    volatile boolean validatesIngresses;
+    volatile boolean strict;
 
     Strategies(Store store, Identities identities) {
         this.store = store;
@@ -37,7 +37,7 @@ final class Strategies {
     }
 
     private boolean isValidatedIngress(ServedKind kind) {
-        return validatesIngresses && kind.resource().equals("ingresses.networking.k8s.io");
+        return strict && kind.resource().equals("ingresses.networking.k8s.io");
     }
 
     boolean validates(ServedKind kind) {

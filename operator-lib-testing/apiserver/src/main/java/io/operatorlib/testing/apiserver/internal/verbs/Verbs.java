@@ -82,8 +82,8 @@ public final class Verbs {
         identities.derivesUids = derive;
     }
 
-    public void validateIngresses() {
-        writes.strategies.validatesIngresses = true;
+    public void makeStrict() {
+        writes.strategies.strict = true;
     }
 
     public boolean validates(ServedKind kind) {
@@ -110,7 +110,7 @@ public final class Verbs {
         if (Reviews.isReview(kind)) {
             return reviews.create(caller, call, kind);
         }
-        Admission asked = Admission.of(store, webhooks, caller, call, kind);
+        Admission asked = Admission.of(store, webhooks, caller, call, kind, writes.strategies.strict);
         boolean grants = Escalations.concerns(caller, call);
         if (asked == Admission.NONE && !grants) {
             return dispatchVerb(caller, call, kind);

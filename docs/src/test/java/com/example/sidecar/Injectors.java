@@ -1,0 +1,59 @@
+package com.example.sidecar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1EnvVar;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1VolumeMount;
+import io.operatorlib.Selection;
+import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.internal.json.Json;
+
+/** The sidecar's webhook beside one that the API server calls later, on any API server. */
+record Injectors(PodUser user) {
+    /** Adds a container, and a mount to the container {@code web}. */
+    static final AdmissionWebhook<V1Pod> MESH = AdmissionWebhook.of(
+                    Selection.of(V1Pod.class).withLabel("mesh"))
+            .merges(request -> new V1Pod()
+                    .spec(new V1PodSpec()
+                            .addContainersItem(new V1Container()
+                                    .name("proxy")
+                                    .image("proxy:1")
+                                    .addEnvItem(new V1EnvVar().name("A")))
+                            .addContainersItem(new V1Container()
+                                    .name("web")
+                                    .addVolumeMountsItem(
+                                            new V1VolumeMount().name("data").mountPath("/mesh")))));
+
+    private static final String POD =
+            PodUser.pod("namespace: default, name: meshed, labels: {example.com/logs: web-logs, mesh: 'on'}")
+                    + "  initContainers: [{name: setup, image: 'setup:1'}]\n";
+
+    void checkRules() {
+        var trial = new PodUser(user.client().dryRun());
+        JsonObject pod = trial.create(PodUser.parse(POD));
+
+        assertThat(Json.objects(pod, "spec", "initContainers"))
+                .extracting(container -> Json.text(container, "name"))
+                .containsExactly("example-logs", "setup");
+        assertThat(Json.objects(pod, "spec", "containers"))
+                .extracting(container -> Json.text(container, "name") + " "
+                        + Json.objects(container, "volumeMounts").stream()
+                                .map(mount -> Json.text(mount, "mountPath"))
+                                .toList())
+                .containsExactly("web [/a, /b, /logs, /mesh]", "proxy [/logs]");
+
+        String withOwnVolume = POD.replace("volumes: [", "volumes: [{name: example-logs, secret: {secretName: own}}, ");
+        assertThatThrownBy(() -> trial.create(PodUser.parse(withOwnVolume)))
+                .hasMessageContainingAll("Duplicate value", "example-logs");
+
+        String occupied = POD.replace("{name: data, mountPath: /b}", "{name: other, mountPath: /mesh}");
+        assertThatThrownBy(() -> trial.create(PodUser.parse(occupied)))
+                .hasMessageContaining(
+                        "the webhook mounts the volume data at /mesh: mount the volume other at another path");
+    }
+}

@@ -83,7 +83,7 @@ public final class DroppedValues {
             List<Object> values = UNREPORTED.get();
             if (values != null) {
                 UNREPORTED.remove();
-                Map<Object, String> fields = new IdentityHashMap<>();
+                var fields = new IdentityHashMap<Object, String>();
                 findFields(root, "", fields, Collections.newSetFromMap(new IdentityHashMap<>()));
                 values.forEach(value -> report(new Dropped(value.getClass(), fields.getOrDefault(value, ""))));
             }
@@ -99,7 +99,8 @@ public final class DroppedValues {
     }
 
     /** Collects the field of each value of a dropped class. */
-    private static void findFields(@Nullable Object value, String field, Map<Object, String> found, Set<Object> seen) {
+    private static void findFields(
+            @Nullable Object value, String field, IdentityHashMap<Object, String> found, Set<Object> seen) {
         if (value == null || !seen.add(value)) {
             return;
         }

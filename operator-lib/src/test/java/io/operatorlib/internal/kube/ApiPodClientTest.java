@@ -63,7 +63,7 @@ class ApiPodClientTest {
         assertThatThrownBy(() -> PodCommand.of(new ResourceKey("a", "../b"), "main", "ls"))
                 .hasMessageContaining("name of a pod");
         assertThatThrownBy(() -> PodCommand.of(POD, "main", "ls", "\0")).hasMessageContaining("NUL");
-        assertThatThrownBy(() -> LOGIN.timeout(Duration.ZERO)).hasMessageContaining("positive");
+        assertThatThrownBy(() -> LOGIN.waitAtMost(Duration.ZERO)).hasMessageContaining("positive");
         assertThatThrownBy(() -> answering(200, "").log(POD, "main", 0)).hasMessageContaining("at least one line");
         assertThatThrownBy(() -> ControllerOptions.of(Kind.builtIn(V1Pod.class)).podClientMay("logs"))
                 .hasMessageContaining("exec, log or both");

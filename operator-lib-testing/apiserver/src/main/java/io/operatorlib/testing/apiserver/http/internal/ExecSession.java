@@ -170,7 +170,7 @@ public final class ExecSession {
         } catch (IOException e) {
             LOG.debug("the client disconnected reason={}", e.toString());
         }
-        abandon(process.getOutputStream()::close);
+        abandon(process.getOutputStream());
     }
 
     /** @param release keeps the command from waiting for the client */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Defaults;
@@ -115,6 +116,27 @@ class SidecarOperatorTest {
         assertThatThrownBy(() -> checkRepeatedEdits(careless))
                 .hasMessageContainingAll("changes spec.containers[0].args", "exempt(\"repeatedEdits\", \"pods\"");
         checkRepeatedEdits(SidecarOperator.WEBHOOK);
+    }
+
+    @Test
+    void theChecksFindAFunctionThatOverlooksDefaultsOrRejectsItsOwnResult() {
+        var labelled = AdmissionWebhook.of(Selection.of(V1Pod.class).withLabel(SidecarOperator.LABEL));
+        var agent = new V1Container().name("agent").image("agent:1");
+
+        assertThatThrownBy(() -> checkRepeatedEdits(labelled.edits(request -> {
+                    List<V1Container> containers = request.spec().getSpec().getContainers();
+                    if (!containers.contains(agent)) {
+                        containers.add(agent);
+                    }
+                    return request.spec();
+                })))
+                .hasMessageContaining("changes spec.containers of its own result");
+        assertThatThrownBy(() -> checkRepeatedEdits(labelled.edits(request -> {
+                    assertThat(request.spec().getSpec().getContainers()).hasSize(1);
+                    request.spec().getSpec().addContainersItem(agent);
+                    return request.spec();
+                })))
+                .hasMessageContaining("rejects its own result");
     }
 
     private static void checkRepeatedEdits(AdmissionWebhook<V1Pod> webhook) throws Throwable {

@@ -7,7 +7,7 @@ public final class Usage {
     private static final String TEXT = """
             Usage: %s [COMMAND]
 
-            Without a command, the operator runs on the cluster of its pod, or else of KUBECONFIG or ~/.kube/config.
+            Without a command, the operator runs on the cluster of KUBECONFIG or ~/.kube/config, or else on that of its pod.
 
             Commands:
               manifest [OPTION...]      prints the install manifest

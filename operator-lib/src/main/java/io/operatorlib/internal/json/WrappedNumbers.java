@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSyntaxException;
 import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> A tree with a large number is read once more, from a copy whose numbers notice how they are narrowed. That covers every adapter,
  * also those of {@code IntOrString} and Immutables. Gson reads a {@code byte} or a {@code short} as an {@code int}, so these have an adapter here.
+ *
+ * <p><b>Limits.</b> A {@code byte} or a {@code short} is not checked as a key, as a text, or in a class that Immutables or fabric8 reads.
  */
 final class WrappedNumbers implements TypeAdapterFactory {
     private static final Set<Class<?>> BYTES = Set.of(byte.class, Byte.class);
@@ -97,7 +100,11 @@ final class WrappedNumbers implements TypeAdapterFactory {
                         && value.getAsNumber() instanceof Watched watched) {
                     watched.check(isByte ? Byte.MAX_VALUE : Short.MAX_VALUE, isByte ? "a byte" : "a short");
                 }
-                return delegate.fromJsonTree(json);
+                try {
+                    return delegate.fromJsonTree(json);
+                } catch (JsonSyntaxException e) {
+                    throw new CodecException(in.getPreviousPath(), String.valueOf(e.getMessage()), e);
+                }
             }
 
             @Override

@@ -16,6 +16,7 @@ import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -238,10 +240,12 @@ public final class AdmissionReviews {
     @SuppressWarnings("unchecked") // a kind has the type of its spec
     private <S> S spec(Kind<S, ?> kind, JsonObject object) {
         boolean whole = kind.spec() instanceof Class<?> type && KubernetesObject.class.isAssignableFrom(type);
-        return (S)
-                (whole
-                        ? codec.decode(kind.spec(), object, "")
-                        : codec.decode(kind.spec(), Json.object(object, "spec"), "spec"));
+        if (whole) {
+            return (S) codec.decode(kind.spec(), object, "");
+        }
+        S spec = (S) codec.decode(kind.spec(), Json.object(object, "spec"), "spec");
+        codec.checkNumbersInSpec(kind, object); // a rule on a wrapped number could admit a typo, and refuse its revert
+        return spec;
     }
 
     private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review) {
@@ -263,7 +267,7 @@ public final class AdmissionReviews {
                         replace(sent, ObjectMerge.merge(sent, codec.encodeObject(result(merger.apply(request)))))));
         editorOf(webhook).ifPresent(editor -> {
             JsonObject before = codec.encodeObject(request.spec());
-            JsonObject after = codec.encodeObject(result(editor.apply(request)));
+            JsonObject after = encodeEdited(editor, request);
             patch.addAll(replace(sent, SpecChanges.applyByKeys(sent, before, after)));
         });
         webhook.labeler().ifPresent(labeler -> {
@@ -283,6 +287,16 @@ public final class AdmissionReviews {
                     "patch", Base64.getEncoder().encodeToString(patch.toString().getBytes(StandardCharsets.UTF_8)));
         }
         return response;
+    }
+
+    /** Throws if the codec drops a value, because that would remove the user's field. */
+    @SuppressWarnings("try") // the listener is only closed
+    private <S> JsonObject encodeEdited(Function<AdmissionRequest<S>, S> editor, AdmissionRequest<S> request) {
+        try (var unused = DroppedValues.listen(dropped -> {
+            throw new IllegalStateException(dropped.describe() + ": " + DroppedValues.ADVICE);
+        })) {
+            return codec.encodeObject(result(editor.apply(request)));
+        }
     }
 
     /** The JSON patch from one object to another. */

@@ -12,6 +12,7 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1SecurityContext;
 import io.kubernetes.client.openapi.models.V1Toleration;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Selection;
@@ -156,6 +157,13 @@ class PodEditsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aValueThatTheCodecWouldDropRejectsThePod() {
+        assertThatThrownBy(() -> edit(
+                        pod -> pod.getSpec().getContainers().get(0).setSecurityContext(new V1SecurityContext() {})))
+                .hasMessageContaining("the webhook failed with IllegalStateException");
     }
 
     @Test

@@ -24,21 +24,31 @@ public final class SecondEdits {
         return tried;
     }
 
-    /** For each resource, such as {@code pods}, the first field that a second call has changed. */
+    /** For each resource, such as {@code pods}, what a second call has done, as in "changes spec.volumes of". */
     public Map<String, String> listChangedAgain() {
         return new TreeMap<>(changedAgain);
     }
 
-    /** Repeats a review with the object as the first answer has changed it. */
-    void repeat(UnaryOperator<String> webhook, JsonObject review, String answer) {
+    /**
+     * Repeats a review with the object as the first answer has changed it.
+     *
+     * @param defaults sets the API server's defaults, which a reinvocation and a copy have too
+     */
+    void repeat(UnaryOperator<String> webhook, JsonObject review, String answer, UnaryOperator<JsonObject> defaults) {
         JsonObject request = Json.object(review, "request");
-        applyAnswer(Json.object(request, "object"), answer).ifPresent(once -> {
+        String resource = Json.text(request, "resource", "resource");
+        applyAnswer(Json.object(request, "object"), answer).map(defaults).ifPresent(once -> {
             tried = true;
-            String again = Json.with(review, "request", Json.with(request, "object", once))
-                    .toString();
-            applyAnswer(once, webhook.apply(again))
-                    .ifPresent(twice -> changedAgain.putIfAbsent(
-                            Json.text(request, "resource", "resource"), findDifference("", once, twice)));
+            String second = webhook.apply(Json.with(review, "request", Json.with(request, "object", once))
+                    .toString());
+            if (!Json.flag(Json.parse(second), "response", "allowed")) {
+                changedAgain.putIfAbsent(resource, "rejects");
+            }
+            applyAnswer(once, second)
+                    .map(defaults)
+                    .filter(twice -> !Json.equal(once, twice))
+                    .ifPresent(twice ->
+                            changedAgain.putIfAbsent(resource, "changes " + findDifference("", once, twice) + " of"));
         });
     }
 

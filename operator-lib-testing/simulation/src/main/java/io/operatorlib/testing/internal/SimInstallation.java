@@ -86,7 +86,8 @@ public final class SimInstallation {
                     String answer = webhook.apply(review);
                     secondEdits
                             .filter(any -> isEdited(Json.parse(review)))
-                            .ifPresent(second -> second.repeat(webhook, Json.parse(review), answer));
+                            .ifPresent(second -> second.repeat(
+                                    webhook, Json.parse(review), answer, object -> setDefaults(server, object)));
                     return answer;
                 });
                 JsonObject config =
@@ -100,5 +101,13 @@ public final class SimInstallation {
         return operator.admission().stream()
                 .anyMatch(webhook -> AdmissionInternals.editorOf(webhook).isPresent()
                         && webhook.kind().kind().equals(Json.text(review, "request", "kind", "kind")));
+    }
+
+    private static JsonObject setDefaults(ApiServer server, JsonObject object) {
+        return server.served().stream()
+                .filter(kind -> !kind.custom() && kind.kind().equals(Json.text(object, "kind")))
+                .findFirst()
+                .map(kind -> kind.rules().defaulted(object))
+                .orElse(object);
     }
 }

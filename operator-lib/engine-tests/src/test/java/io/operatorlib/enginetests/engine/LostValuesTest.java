@@ -1,6 +1,7 @@
 package io.operatorlib.enginetests.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Container;
@@ -13,6 +14,8 @@ import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.admission.Verdict;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
@@ -55,11 +58,7 @@ class LostValuesTest {
                             seenBytes.add(seen.spec().bytes());
                             return Plan.of(new Status(seen.spec().bytes()));
                         })));
-        cluster.create(Json.parse("""
-                {apiVersion: 'apiextensions.k8s.io/v1', kind: CustomResourceDefinition, metadata: {name: apps.example.com},
-                 spec: {group: example.com, scope: Namespaced, names: {kind: App, plural: apps},
-                        versions: [{name: v1, served: true, storage: true, subresources: {status: {}},
-                                    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}"""));
+        createWideCrd(cluster);
         cluster.create(APP, "a", new Spec(1));
         cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000000}}");
         sim.pass(MINUTE);
@@ -70,6 +69,38 @@ class LostValuesTest {
         sim.pass(MINUTE);
 
         assertThat(seenBytes).contains(5).isSubsetOf(1, 5);
+    }
+
+    @Test
+    void aWebhookRejectsSuchANumberAndLetsAStoredOneBeCorrected() {
+        var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+        createWideCrd(cluster);
+        cluster.create(APP, "a", new Spec(5));
+        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000000}}");
+        cluster.server()
+                .admission(AdmissionWebhook.of(APP)
+                        .validates(request -> Verdict.allow()
+                                .denyIf(
+                                        request.spec().bytes()
+                                                < request.oldSpec()
+                                                        .map(Spec::bytes)
+                                                        .orElse(0),
+                                        "spec.bytes",
+                                        "cannot shrink")));
+
+        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5}}");
+
+        assertThat(cluster.get(PATH).toString()).contains("\"bytes\":5}");
+        assertThatThrownBy(() -> cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000000}}"))
+                .hasMessageContaining("does not fit into an int");
+    }
+
+    private static void createWideCrd(SimCluster cluster) {
+        cluster.create(Json.parse("""
+                {apiVersion: 'apiextensions.k8s.io/v1', kind: CustomResourceDefinition, metadata: {name: apps.example.com},
+                 spec: {group: example.com, scope: Namespaced, names: {kind: App, plural: apps},
+                        versions: [{name: v1, served: true, storage: true, subresources: {status: {}},
+                                    schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}"""));
     }
 
     @Test

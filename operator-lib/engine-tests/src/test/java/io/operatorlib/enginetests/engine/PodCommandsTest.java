@@ -146,7 +146,8 @@ class PodCommandsTest {
         });
         sim.pass(MINUTE.multipliedBy(3));
 
-        assertThat(timeouts).containsExactly(Controller.ACT_DEADLINE);
+        assertThat(timeouts).containsExactly(Controller.ACT_DEADLINE.minusMillis(500));
+        assertThat(printServer(cluster)).contains("it did not end within the deadline of its action");
     }
 
     @Test

@@ -35,6 +35,9 @@ import java.util.function.Supplier;
 
 /** The context and the Kubernetes client of one external action. Writes take the same way as the steps of a plan. */
 final class RunningAction implements ActionContext, ActionClient, AutoCloseable {
+    /** A wait for a command ends this long before the action is interrupted, so that the action can report the command. */
+    private static final Duration MARGIN = Duration.ofMillis(500);
+
     private final ReconcileAttempt attempt;
     private final Writer writer;
     private final Codec codec;
@@ -68,9 +71,12 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         checkRunning();
         Duration untilDeadline = attempt.untilDeadline();
         Duration certain = timeout(request.deadline());
-        return PodRequests.isCommand(request)
-                ? PodRequests.limitWait(request, untilDeadline, PodRequests.Limit.ACTION)
-                : request.within(certain);
+        if (!PodRequests.isCommand(request)) {
+            return request.within(certain);
+        }
+        boolean hasMargin = !PodRequests.isLimitedByLease(request) && untilDeadline.compareTo(MARGIN) > 0;
+        return PodRequests.limitWait(
+                request, hasMargin ? untilDeadline.minus(MARGIN) : untilDeadline, PodRequests.Limit.ACTION);
     }
 
     @Override

@@ -21,10 +21,11 @@ public final class RepeatedEdits {
 
     private static Stream<Violation> check(Stage stage) {
         return SimInternals.Unstable.secondEdits(stage.cluster).listChangedAgain().entrySet().stream()
-                .map(found -> new Violation(
-                        found.getKey(),
-                        "the webhook for " + found.getKey() + " changes " + found.getValue()
-                                + " of its own result, so a reinvocation or a copy of an admitted object gets the change twice, or is refused",
-                        "let the function of edits check whether the object has the change already"));
+                .map(
+                        found -> new Violation(
+                                found.getKey(),
+                                "the webhook for " + found.getKey() + " " + found.getValue()
+                                        + " its own result, so a reinvocation or a copy of an admitted object gets the change twice, or is refused",
+                                "let the function of edits check whether the object has the change already, by a name: the API server adds defaults to an item"));
     }
 }

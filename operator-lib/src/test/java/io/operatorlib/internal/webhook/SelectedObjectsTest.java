@@ -94,7 +94,7 @@ class SelectedObjectsTest {
         assertThatThrownBy(() -> AdmissionWebhook.of(Selection.of(custom).withLabel("a")))
                 .hasMessageContaining("pass its Kind");
         assertThatThrownBy(() -> AdmissionWebhook.of(labelled).defaults(AdmissionRequest::spec))
-                .hasMessageContaining("use merges");
+                .hasMessageContaining("use edits");
         assertThatThrownBy(() -> AdmissionWebhook.of(custom).merges(AdmissionRequest::spec))
                 .hasMessageContaining("use defaults");
         assertThat(denying(labelled).findWatchedButExcluded()).containsExactly("own");

@@ -262,6 +262,8 @@ final class KeyReconciler<S, T> {
             return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
         } catch (ApiException | KubeApi.NoReplyException e) {
             return readFailed(attempt, e);
+        } catch (RuntimeException e) {
+            return withoutPlan(attempt, Failure.of(attempt.step(), e)); // the author's keptIf has thrown
         }
         if (state.systems.awaitListing(from.seen())
                 || (state.systems.haveNewCredentials(from.seen()) && state.poller.refresh(from.key()))) {

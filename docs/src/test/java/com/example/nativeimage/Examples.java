@@ -22,6 +22,7 @@ public final class Examples {
             case "share" -> ShareOperator.main(args);
             case "shop" -> ShopOperator.operator().run(args);
             case "sidecar" -> SidecarOperator.main(args);
+            case "unlisted-spec" -> NoteOperator.withUnlistedSpec().run(args);
             case "built-in-kinds" -> printBuiltInKinds();
             default -> throw new IllegalArgumentException("there is no example " + all[0]);
         }

@@ -255,11 +255,23 @@ class NativeImageNightly {
 
         node.awaitField("configmap/own-note", ".data.text", "own");
         node.awaitField("configmap/listed-note", ".data.text", "listed");
-        String entry = Files.readAllLines(Path.of("src/test/resources/native/reachability-metadata.json"))
-                .get(2);
+        String entry = readMissingEntry();
         await(() -> assertThat(node.get("events --field-selector=involvedObject.name=unlisted", "..message"))
-                .contains(entry.strip().replace("Listed", "Unlisted")));
+                .contains(entry));
         assertThat(node.get("note/unlisted", ".status")).doesNotContain("True");
+    }
+
+    @Test
+    void aSpecWithoutMetadataIsNamedWithItsEntry() throws IOException {
+        assertThat(program(Form.NATIVE, "unlisted-spec crds").run().expect(1)).contains(readMissingEntry());
+    }
+
+    /** The entry that helps the bean {@code Listed}, for its twin. */
+    private static String readMissingEntry() throws IOException {
+        return Files.readAllLines(Path.of("src/test/resources/native/reachability-metadata.json"))
+                .get(2)
+                .strip()
+                .replace("Listed", "Unlisted");
     }
 
     @Test

@@ -36,6 +36,11 @@ final class NoteOperator {
         return plan;
     }
 
+    /** No constant names the spec of this kind, so that bean has no metadata. */
+    static Operator withUnlistedSpec() {
+        return operator().crd(Crd.hub(Kind.of("example.com", "v1", "Memo", Beans.Unlisted.class, Void.class)));
+    }
+
     static Operator operator() {
         return Operator.named("note-operator")
                 .defaults(Defaults.V0_4)

@@ -4,12 +4,16 @@ import com.google.gson.Gson;
 import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
+import io.operatorlib.internal.InternalApi;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A service of the library's codec that refuses a class without metadata. A native image shows no members of such a class, so Gson
  * would write it as <code>{}</code>. On a JVM each class has a constructor, and nothing is refused.
+ *
+ * @hidden
  */
+@InternalApi(stable = false)
 public final class MetadataGuard implements TypeAdapterFactory {
     @Override
     public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {

@@ -1,6 +1,7 @@
 package io.operatorlib.nativeimage;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.internal.InternalApi;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import java.lang.reflect.Method;
@@ -16,7 +17,10 @@ import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
 /**
  * The GraalVM feature that registers an operator's classes for reflection, and includes its resources. This jar's
  * {@code native-image.properties} turns it on.
+ *
+ * @hidden
  */
+@InternalApi(stable = false)
 public final class OperatorFeature implements Feature {
     /** The methods that the library looks for in a model: in that of a kind, and in that of a condition. */
     private static final Set<String> MODEL_GETTERS = Set.of("getSpec", "getStatus", "getType");

@@ -297,8 +297,20 @@ public final class TypeSchemas {
             BeanProperty.hierarchy(raw).forEach(declaring -> Fabric8Annotations.add(schema, declaring, path));
             return schema;
         }
-        throw new IllegalArgumentException(
-                path + " is of type " + raw.getTypeName() + ", which has no schema: " + advice(raw));
+        throw new IllegalArgumentException(path + " is of type " + raw.getTypeName() + ", which has no schema: "
+                + findMissingMetadata(raw).orElseGet(() -> advice(raw)));
+    }
+
+    /** Only in a native program can a class lack all constructors. The codec's refusal then says which metadata to add. */
+    private Optional<String> findMissingMetadata(Class<?> raw) {
+        try {
+            if (!raw.isArray() && !raw.isPrimitive() && !raw.isInterface() && raw.getDeclaredConstructors().length == 0) {
+                codec.decode(raw, new JsonObject());
+            }
+            return Optional.empty();
+        } catch (CodecException e) {
+            return Optional.ofNullable(e.getCause()).map(Throwable::getMessage);
+        }
     }
 
     // the operator writes the status, and one that it cannot read counts as none

@@ -304,7 +304,10 @@ public final class TypeSchemas {
     /** Only in a native program can a class lack all constructors. The codec's refusal then says which metadata to add. */
     private Optional<String> findMissingMetadata(Class<?> raw) {
         try {
-            if (!raw.isArray() && !raw.isPrimitive() && !raw.isInterface() && raw.getDeclaredConstructors().length == 0) {
+            if (!raw.isArray()
+                    && !raw.isPrimitive()
+                    && !raw.isInterface()
+                    && raw.getDeclaredConstructors().length == 0) {
                 codec.decode(raw, new JsonObject());
             }
             return Optional.empty();

@@ -12,6 +12,7 @@ import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.checks.ExposureCheck;
 import io.operatorlib.testing.internal.checks.SettingsHistory;
 import io.operatorlib.testing.internal.trials.ScenarioSteps;
+import io.operatorlib.testing.internal.trials.Stage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -198,7 +199,7 @@ final class ScenarioRun<W> implements AutoCloseable {
     private EndState playComparedEdits(Sim sim, Check<W> check) {
         W world = start(sim);
         for (String edit : scenario.editNames()) {
-            sim.pass(SETTLED);
+            Stage.settle(sim, scenario.convergence());
             if (!check.isAsWithoutFaults(state(world), edited)) {
                 sim.pass(SETTLED.plus(scenario.quiet()));
                 compare(check, world);
@@ -215,7 +216,7 @@ final class ScenarioRun<W> implements AutoCloseable {
     EndState playSettledEdits(Sim sim, List<String> edits) {
         W world = start(sim);
         for (String edit : edits) {
-            sim.pass(SETTLED);
+            Stage.settle(sim, scenario.convergence());
             edit(sim, world, edit);
         }
         return finish(sim, world);
@@ -227,7 +228,7 @@ final class ScenarioRun<W> implements AutoCloseable {
      */
     EndState playFresh(Sim sim, List<String> edits) {
         W world = build(sim);
-        sim.pass(SETTLED);
+        Stage.settle(sim, scenario.convergence());
         var partition = new ApiFault.Partition();
         sim.begin(partition);
         try {
@@ -397,14 +398,14 @@ final class ScenarioRun<W> implements AutoCloseable {
 
     EndState finish(Sim sim, W world) {
         converge(sim, world);
-        sim.pass(SETTLED);
+        Stage.settle(sim, scenario.convergence());
         if (scenario.hasPeriodicWork() && scenario.wholeLife().isPresent()) {
             SimInternals.Unstable.stages(sim).beginIdleTime();
         } else if (scenario.hasPeriodicWork()) {
             sim.endInjectionHere(); // else faults would go on during the steady state
         }
         sim.eventually(scenario.convergence(), "the operator runs again", sim::operatorRuns);
-        sim.pass(SETTLED);
+        Stage.settle(sim, scenario.convergence());
         requireAPlan(sim);
         sim.quiet(scenario.quiet());
         converge(sim, world);

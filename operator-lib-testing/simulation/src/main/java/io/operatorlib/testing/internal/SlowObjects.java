@@ -53,6 +53,14 @@ public final class SlowObjects {
         return work.keySet().stream().anyMatch(this::isBusy);
     }
 
+    /** How long it takes until all objects have been idle for this time; zero if they have. */
+    public Duration untilIdleFor(Duration time) {
+        long now = nanos.getAsLong();
+        return Duration.ofNanos(work.values().stream()
+                .mapToLong(last -> last.until() + time.toNanos() - now)
+                .reduce(0, Math::max));
+    }
+
     /** The names of the objects that are being created now. */
     public List<String> listUnfinished() {
         var names = new TreeSet<String>();

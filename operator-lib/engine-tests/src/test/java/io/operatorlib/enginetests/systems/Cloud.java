@@ -49,10 +49,14 @@ record Cloud(Sim sim, SimCluster cluster, InMemoryObjects<Database> databases) {
     // endregion
 
     static Cloud in(Sim sim, ExternalKind<Database> kind, boolean withPassword) {
+        return in(sim, kind, withPassword, BUSY);
+    }
+
+    static Cloud in(Sim sim, ExternalKind<Database> kind, boolean withPassword, Duration busy) {
         var databases = new InMemoryObjects<Database>();
         var simulated = SimulatedKind.of(sim, kind, databases)
                 .listingDelay(LAG)
-                .busyFor(BUSY, each -> new Database(each.size(), each.window(), "busy", each.token()))
+                .busyFor(busy, each -> new Database(each.size(), each.window(), "busy", each.token()))
                 .fillsIn(each -> new Database(
                         each.size(), Objects.requireNonNullElse(each.window(), "sunday"), "available", TOKEN));
         var cluster = SimCluster.running(sim, ports -> {

@@ -11,6 +11,7 @@ import io.operatorlib.external.Comparison;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -69,6 +70,20 @@ class CloudChecksTest {
     @TestFactory
     Stream<DynamicTest> aCorrectOperatorPassesAllChecks() {
         return Checks.V0_5.tests(changeDatabases());
+    }
+
+    /** The expectation is true long before the database is usable, and the operator is silent for longer than a run takes to settle. */
+    @Slow
+    @TestFactory
+    Stream<DynamicTest> aCorrectOperatorPassesAllChecksInAVerySlowCloud() {
+        var kind = DATABASE.comparedBy(Cloud::compare);
+        return Checks.V0_5.tests(ChaosScenario.ofFixture(
+                        "slow cloud",
+                        sim -> Cloud.in(sim, kind, /* withPassword= */ false, Duration.ofMinutes(3)),
+                        Cloud::cluster)
+                .given(APP, "a", new Spec(List.of("orders"), 1, null))
+                .edit("a larger size", APP, "a", spec -> new Spec(spec.names(), 2, null))
+                .eventually("the App has exactly its databases", CloudChecksTest::hasItsDatabases));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.trials;
 
+import com.google.common.collect.Comparators;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.engine.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
@@ -14,6 +15,7 @@ import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
+import io.operatorlib.testing.internal.SlowObjects;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -161,7 +163,25 @@ public final class Stage {
         sim.pass(STARTUP);
         history.beginSetup();
         scenario.setUp();
+        settle(sim, scenario.convergence());
+    }
+
+    /**
+     * Lets the consequences of a change happen. An operator is silent while it waits for a busy external object, so the time counts from
+     * the end of that work.
+     *
+     * @param limit ends the wait for objects that become busy again and again
+     */
+    public static void settle(Sim sim, Duration limit) {
         sim.pass(SETTLED);
+        awaitSlowObjects(sim, sim.elapsed().plus(limit));
+    }
+
+    private static void awaitSlowObjects(Sim sim, Duration end) {
+        SlowObjects objects = SimInternals.Unstable.external(sim).slowObjects();
+        while (!objects.untilIdleFor(SETTLED).isZero() && sim.elapsed().compareTo(end) < 0) {
+            sim.pass(objects.untilIdleFor(SETTLED));
+        }
     }
 
     /** Runs the setup and the first edits, as the {@link Survey} did. */
@@ -265,7 +285,7 @@ public final class Stage {
     private void edit(String edit, Runnable after) {
         scenario.edit(edit);
         scenario.converge();
-        sim.pass(SETTLED);
+        settle(sim, scenario.convergence());
         editsMade++;
         after.run();
     }
@@ -291,7 +311,8 @@ public final class Stage {
                             + lastChanges.stream()
                                     .map(change -> "last: " + change)
                                     .collect(Collectors.joining("\n")));
-            sim.pass(last.plus(time).minus(sim.elapsed()));
+            sim.pass(Comparators.max(last.plus(time).minus(sim.elapsed()), Duration.ZERO));
+            awaitSlowObjects(sim, end);
             if (lastChangeAt.compareTo(last) <= 0) {
                 return;
             }

@@ -54,6 +54,19 @@ class ClusterClientTest {
     }
 
     @Test
+    void aMissingGatewayIsNotAMissingObject() {
+        String missing =
+                "{'apiVersion':'v1','kind':'Status','reason':'NotFound','details':{'name':'shop','kind':'%s'}}";
+        reply(404, missing.replace("%s", "configmaps"));
+        reply(404, missing.replace("%s", "services"));
+
+        assertThat(client.get(V1ConfigMap.class, KEY)).isEmpty();
+        assertThatThrownBy(() -> client.get(V1ConfigMap.class, KEY))
+                .isInstanceOf(KubeApiException.class)
+                .hasMessageContaining("check the server's address");
+    }
+
+    @Test
     void listReadsAllPagesWithTheSelectorAndTheTimeout() {
         reply(200, "{'apiVersion':'v1','kind':'ConfigMapList','metadata':{'continue':'c'},'items':[" + PAGE + "]}");
         reply(200, "{'apiVersion':'v1','kind':'ConfigMapList','metadata':{},'items':[{'metadata':{'name':'blog'}}]}");

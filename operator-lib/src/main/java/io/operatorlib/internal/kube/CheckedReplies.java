@@ -71,12 +71,23 @@ public final class CheckedReplies implements KubeApi {
         String version = Json.text(reply, "apiVersion");
         String name = Json.text(reply, "kind");
         if (name.equals("Status") && version.equals("v1")) {
-            return !response.ok() || request.method() == ApiRequest.Method.DELETE;
+            return response.ok()
+                    ? request.method() == ApiRequest.Method.DELETE
+                    : !missesGateway(request, response, reply);
         }
         // a CRD chooses the name of its list
         return response.ok()
                 && (name.equals("APIResourceList")
                         || (version.equals(kind.apiVersion()) && (name.equals(kind.kind()) || reply.has("items"))));
+    }
+
+    /** A server's address can lead through an object of another cluster. If that object is missing, ours is unknown, and not absent. */
+    private boolean missesGateway(ApiRequest request, ApiResponse response, JsonObject status) {
+        String missing = Json.text(status, "details", "kind");
+        return request.method() == ApiRequest.Method.GET
+                && response.status() == 404
+                && !missing.isEmpty()
+                && !missing.equals(kind.plural());
     }
 
     @Override

@@ -258,16 +258,16 @@ final class KeyReconciler<S, T> {
         }
         try {
             heldSecrets.hold(attempt, from.seen());
+            if (state.systems.awaitListing(from.seen())
+                    || (state.systems.haveOutdatedListing(from.seen()) && state.poller.refresh(from.key()))) {
+                return ReconcileResult.of(new End.Delayed(LISTING_RECHECK));
+            }
         } catch (StaleObservationException | LeadershipLostException e) {
             return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
         } catch (ApiException | KubeApi.NoReplyException e) {
             return readFailed(attempt, e);
         } catch (RuntimeException e) {
             return withoutPlan(attempt, Failure.of(attempt.step(), e)); // the author's keptIf has thrown
-        }
-        if (state.systems.awaitListing(from.seen())
-                || (state.systems.haveNewCredentials(from.seen()) && state.poller.refresh(from.key()))) {
-            return ReconcileResult.of(new End.Delayed(LISTING_RECHECK));
         }
         Optional<Reconciler<S, T>> function;
         try {

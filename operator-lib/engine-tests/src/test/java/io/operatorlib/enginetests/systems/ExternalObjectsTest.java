@@ -409,6 +409,22 @@ class ExternalObjectsTest {
     }
 
     @Test
+    void anErrorOfAWriteIsReportedWithoutItsPassword() {
+        broker.start();
+        broker.declare("a", 1);
+        broker.fault = (what, call) -> {
+            if (what.startsWith("setPassword")) {
+                throw new NoClassDefFoundError("Driver for " + call.password());
+            }
+        };
+
+        broker.patch("a", "{'metadata':{'annotations':{'rotate':'1'}}}");
+
+        assertThat(broker.status("a")).contains("NoClassDefFoundError: Driver for ***");
+        assertThat(broker.isReady("a")).isFalse();
+    }
+
+    @Test
     void anEncodedCredentialIsRemovedFromAnError() {
         broker.start();
         broker.cluster.patch(Broker.SECRETS + "/admin", "{\"stringData\":{\"key\":\"open sesame!\"}}");

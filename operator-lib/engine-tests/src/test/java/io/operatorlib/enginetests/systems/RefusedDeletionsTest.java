@@ -56,6 +56,22 @@ class RefusedDeletionsTest {
     }
 
     @Test
+    void eachRefusalIsAnEventWithItsMessage() {
+        createBoth();
+        broker.fault = broker.fault.andThen((what, call) -> {
+            if (what.equals("delete copy")) {
+                throw new ActionRejectedException("Protected", "its deletion protection is on");
+            }
+        });
+
+        broker.declare("a", 1);
+
+        assertThat(broker.warnings()).containsExactlyInAnyOrder("InUse", "Protected");
+        assertThat(broker.cluster.list("/api/v1/namespaces/default/events").toString())
+                .contains("the deletion of the queue copy: its deletion protection is on");
+    }
+
+    @Test
     void theCleanupEnds() {
         createBoth();
 

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.plan;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
+import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -132,6 +133,9 @@ final class TreeWalk<S, T> {
         } catch (DeletionRefusedException e) {
             log.addRefusedDeletion(name); // the wait that follows the deletions of a kind ends this sequence
             run.fail(name, e.refusal());
+            Failure refusal =
+                    Failure.of(name, e.refusal()); // the conditions have only the first, which another may cause
+            run.attempt().warn(refusal.reason(), name + ": " + refusal.message());
         } catch (Exception e) {
             if (hold != Hold.ALL && StepRefusedException.onlyDelays(e)) {
                 endDelayed(node, name, e);

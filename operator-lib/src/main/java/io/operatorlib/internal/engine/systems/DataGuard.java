@@ -30,9 +30,11 @@ import org.jspecify.annotations.Nullable;
  * Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
  *
  * @param deletesAll whether the resource is deleted with all its objects, even unknown ones
+ * @param owner the key by which the system lists the objects of the resource
  * @param remembered all values of the resource
  */
-record DataGuard(ExternalKind<?> kind, boolean deletesAll, DataRecords format, Map<String, String> remembered) {
+record DataGuard(
+        ExternalKind<?> kind, boolean deletesAll, String owner, DataRecords format, Map<String, String> remembered) {
     /** Of the 256 KiB that the annotations of an object share, the rest stays free for users and their tools. */
     private static final int ROOM = 224 * 1024;
 
@@ -66,8 +68,9 @@ record DataGuard(ExternalKind<?> kind, boolean deletesAll, DataRecords format, M
         return Optional.of(new RefusedWrite(
                 "the creation of the " + kind + " " + name,
                 StepRefusedException.OBJECT_LOST,
-                "it has existed, and may have had data: restore it, or remove the annotation "
-                        + Remembered.annotation(format.keyOf(name)) + " from this resource to get an empty one",
+                "it has existed, and may have had data: restore it with the owner key " + owner
+                        + ", or remove the annotation " + Remembered.annotation(format.keyOf(name))
+                        + " from this resource to get an empty one",
                 /* prunes= */ false));
     }
 

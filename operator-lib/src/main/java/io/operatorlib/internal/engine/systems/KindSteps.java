@@ -67,14 +67,13 @@ final class KindSteps<S, T, D> {
         this.remembered = RememberedValues.of(from.object()).values();
         this.prefixOfPasswords =
                 Remembered.hashed("child.password", managed.system().name() + " " + kind);
+        String owner = managed.system().owner().apply(from.meta());
         this.guard = new DataGuard(
                 kind,
                 from.meta().deleting()
                         && !managed.system().kept().test(from.seen().resource()),
-                DataRecords.of(
-                        managed.system().name(),
-                        kind.toString(),
-                        managed.system().owner().apply(from.meta())),
+                owner,
+                DataRecords.of(managed.system().name(), kind.toString(), owner),
                 remembered);
     }
 
@@ -185,7 +184,7 @@ final class KindSteps<S, T, D> {
         var timedOut = new AtomicBoolean();
         try {
             managed.write(from.seen(), Optional.empty(), context, (client, call) -> {
-                uneditedVersion = managed.checkUnedited(from.meta(), uneditedVersion);
+                uneditedVersion = managed.checkUnedited(from, uneditedVersion);
                 try {
                     client.delete(call, name);
                 } finally {

@@ -16,17 +16,25 @@ public final class Listing extends ForwardingMap<String, Object> {
 
     private final NavigableMap<String, Object> objects;
     private final long ended;
-    private final Optional<Map<String, String>> credentials;
+    private final Basis basis;
 
-    Listing(Map<String, ?> objects, long ended, Optional<Map<String, String>> credentials) {
-        this.credentials = credentials;
+    /**
+     * What a listing was made from, beside the spec. After a change of either, the resource needs a new listing.
+     *
+     * @param credentials others may be those of another server
+     * @param deleting a cleanup cannot be repeated, so it must see what was restored or handed over just before the deletion
+     */
+    record Basis(Optional<Map<String, String>> credentials, boolean deleting) {}
+
+    Listing(Map<String, ?> objects, long ended, Basis basis) {
+        this.basis = basis;
         this.objects = ImmutableSortedMap.copyOf(objects);
         this.ended = ended;
     }
 
     /** A listing that a unit test supplies. */
     public Listing(Map<String, ?> objects) {
-        this(objects, 0, Optional.empty());
+        this(objects, 0, new Basis(Optional.empty(), false));
     }
 
     /** Empty if the listing is unknown. */
@@ -47,8 +55,8 @@ public final class Listing extends ForwardingMap<String, Object> {
         });
     }
 
-    boolean wasMadeWith(Optional<Map<String, String>> others) {
-        return credentials.equals(others);
+    Basis basis() {
+        return basis;
     }
 
     long ended() {

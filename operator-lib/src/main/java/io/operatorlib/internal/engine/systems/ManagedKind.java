@@ -9,11 +9,13 @@ import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
+import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.declarations.NeededSecret;
 import io.operatorlib.internal.engine.declarations.SystemSettings;
 import io.operatorlib.internal.engine.observe.Observer;
+import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Map;
@@ -147,7 +149,7 @@ public final class ManagedKind<S, T, D> {
     public Listing list(Observed<S, T> seen, Consumer<Duration> queued) throws Exception {
         RunningCall call = begin(seen, Optional.empty(), system::deadline, queued);
         try {
-            return new Listing(client.list(call), scheduler.nanoTime(), findCredentials(seen));
+            return new Listing(client.list(call), scheduler.nanoTime(), findBasis(seen));
         } catch (Exception e) {
             throw call.fail(e);
         } finally {
@@ -162,6 +164,10 @@ public final class ManagedKind<S, T, D> {
             write.call(client, call);
         } catch (Exception e) {
             throw call.fail(e);
+        } catch (StackOverflowError
+                | AssertionError
+                | LinkageError e) { // such as a class of the driver that is missing
+            throw call.fail(new IllegalStateException(e.toString(), e));
         } finally {
             lastWrites.put(seen.meta().key(), scheduler.nanoTime());
         }
@@ -173,7 +179,8 @@ public final class ManagedKind<S, T, D> {
      * @param checked a version of the resource that has passed this check
      * @return the version that has passed now
      */
-    String checkUnedited(Meta planned, String checked) {
+    String checkUnedited(Snapshot<S, T> from, String checked) {
+        Meta planned = from.meta();
         String version = observer.version(planned.key()).orElse("");
         if (!version.isEmpty() && version.equals(checked)) {
             return version;
@@ -181,6 +188,7 @@ public final class ManagedKind<S, T, D> {
         if (observer.meta(planned.key())
                 .filter(now -> now.uid().equals(planned.uid())
                         && now.generation() == planned.generation()
+                        && (now.generation() > 0 || hasSameContent(from))
                         && now.finalizers().containsAll(planned.finalizers())
                         && now.labels().equals(planned.labels())
                         && annotationsOfUsers(now).equals(annotationsOfUsers(planned)))
@@ -188,6 +196,14 @@ public final class ManagedKind<S, T, D> {
             throw new StaleObservationException("the resource has been edited");
         }
         return version;
+    }
+
+    /** For a kind without generations, such as ConfigMap. */
+    private boolean hasSameContent(Snapshot<S, T> from) {
+        return observer.selected(from.key())
+                .filter(now ->
+                        now.specFingerprint() == StoredObject.of(from.object()).specFingerprint())
+                .isPresent();
     }
 
     private static Map<String, String> annotationsOfUsers(Meta resource) {
@@ -198,15 +214,17 @@ public final class ManagedKind<S, T, D> {
         return system.credentials().map(secret -> secret.apply(seen.resource()));
     }
 
-    private Optional<Map<String, String>> findCredentials(Observed<S, T> seen) {
-        return findSecretName(seen)
-                .flatMap(name -> NeededSecret.find(seen, name))
-                .map(NeededSecret::values);
+    private Listing.Basis findBasis(Observed<S, T> seen) {
+        return new Listing.Basis(
+                findSecretName(seen)
+                        .flatMap(name -> NeededSecret.find(seen, name))
+                        .map(NeededSecret::values),
+                seen.deleting());
     }
 
-    boolean hasNewCredentials(Observed<S, T> seen) {
+    boolean hasOutdatedListing(Observed<S, T> seen) {
         return Listing.of(seen, kind)
-                .filter(listing -> !listing.wasMadeWith(findCredentials(seen)))
+                .filter(listing -> !listing.basis().equals(findBasis(seen)))
                 .isPresent();
     }
 

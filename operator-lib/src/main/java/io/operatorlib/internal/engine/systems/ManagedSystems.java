@@ -56,12 +56,17 @@ public final class ManagedSystems<S, T> {
 
     /** Tells whether a listing is about to arrive. No plan is made before, or each write and each restart would change the conditions. */
     public boolean awaitListing(Observed<S, T> seen) {
-        return !kinds.isEmpty() && kinds.values().stream().anyMatch(kind -> kind.isAboutToBeListed(seen));
+        return !kinds.isEmpty() && findRead(seen).anyMatch(kind -> kind.isAboutToBeListed(seen));
     }
 
-    /** Tells whether a listing may be of another server than the one that the credentials name now. */
-    public boolean haveNewCredentials(Observed<S, T> seen) {
-        return !kinds.isEmpty() && kinds.values().stream().anyMatch(kind -> kind.hasNewCredentials(seen));
+    /** Tells whether a listing is from before a change of the credentials, or from before the deletion of the resource. */
+    public boolean haveOutdatedListing(Observed<S, T> seen) {
+        return !kinds.isEmpty() && findRead(seen).anyMatch(kind -> kind.hasOutdatedListing(seen));
+    }
+
+    /** The kinds whose listings the next plan may read. An author's cleanup can read those of objects that are kept. */
+    private Stream<ManagedKind<S, T, ?>> findRead(Observed<S, T> seen) {
+        return Collections.disjoint(cleanups, seen.meta().finalizers()) ? findNeeded(seen) : kinds.values().stream();
     }
 
     /** The plan that the executor gets; empty if it has to wait for its turn at a server. Call {@link #leaveServer} afterwards. */

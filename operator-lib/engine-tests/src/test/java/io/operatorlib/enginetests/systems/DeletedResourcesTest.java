@@ -1,0 +1,80 @@
+package io.operatorlib.enginetests.systems;
+
+import static io.operatorlib.enginetests.systems.Broker.QUEUE;
+import static io.operatorlib.enginetests.systems.Broker.TENANT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.systems.Broker.Queue;
+import io.operatorlib.enginetests.systems.Broker.Spec;
+import io.operatorlib.enginetests.systems.Broker.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The listings on which the cleanups of a deleted resource rely. */
+class DeletedResourcesTest {
+    private final Broker broker = new Broker();
+
+    @AfterEach
+    void close() {
+        broker.close();
+    }
+
+    private void awaitListing() {
+        broker.calls.clear();
+        while (broker.calls.isEmpty()) {
+            broker.sim.pass(Duration.ofSeconds(1));
+        }
+        broker.sim.pass(Duration.ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCleanupSeesAChangeFromJustBeforeTheDeletion(boolean kept) {
+        var sizes = new ArrayList<Integer>();
+        broker.declarations = controller -> controller.cleanup("example.com/backup", seen -> {
+            QUEUE.find(seen, "x").ifPresent(queue -> sizes.add(queue.size()));
+            return Plan.<Status>withoutStatus();
+        });
+        broker.start(system -> system.keptIf(any -> kept));
+        broker.declare("a", 1, "x");
+        awaitListing();
+
+        broker.queues.objects().put("x", new Queue(7));
+        broker.delete("a");
+
+        assertThat(sizes).containsOnly(7);
+        assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void anObjectThatHasJustLeftTheListingGetsNoDeletion() {
+        broker.start();
+        broker.declare("a", 1, "x", "y");
+        awaitListing();
+
+        broker.queues.objects().remove("x"); // as when an administrator gives it the tag of another resource
+        broker.delete("a");
+
+        assertThat(broker.writes()).contains("delete y").doesNotContain("delete x");
+    }
+
+    @Test
+    void keepingTheObjectsEndsTheDeletionWithoutAListing() {
+        broker.start(system -> system.keptIf(tenant -> tenant.spec().size() == 0));
+        broker.declare("a", 1, "x");
+        broker.hangs = any -> true;
+        broker.delete("a");
+
+        broker.cluster.edit(TENANT, "a", spec -> new Spec("admin", List.of("x"), 0));
+        broker.sim.pass(Duration.ofSeconds(5));
+
+        assertThat(broker.exists("a")).isFalse();
+        assertThat(broker.queues.objects()).containsOnlyKeys("x");
+    }
+}

@@ -9,6 +9,20 @@ public final class Beans {
         public String bean = "";
     }
 
+    /** Gson creates it without a constructor. */
+    public static class Signature {
+        public final String author;
+
+        public Signature(String author) {
+            this.author = author;
+        }
+    }
+
+    /** Only the type of a constant names it. */
+    public static class Letter {
+        public Signature signature = new Signature("");
+    }
+
     /** No field has this type, so it has no metadata. */
     public static class Unlisted {
         public String text = "unlisted";

@@ -139,6 +139,11 @@ class NativeImageNightly {
     }
 
     @Test
+    void aBeanOfAnotherJarNeedsNoConstructorWithoutParameters() {
+        assertThat(print(program(Form.NATIVE, "letter"))).isEqualTo("Ada\n");
+    }
+
+    @Test
     void aDeletedChildReturnsAndTheOperatorLogsWithoutABackend() {
         ChildProcess operator = start(Form.NATIVE, "greeting");
         node.apply(resource("Greeting", "first", "text: grüß"));
@@ -195,7 +200,7 @@ class NativeImageNightly {
         await(() -> assertThat(node.get("events --field-selector=involvedObject.name=a", "..reason"))
                 .contains("Planned"));
         assertThat(operator.output()).contains("registered Register[host=a]");
-        assertThat(fetch("/metrics")).contains("reconcile");
+        assertThat(fetch("/metrics")).contains("reconcile").containsPattern("(?m)^process_cpu_time_ns_total\\S* [1-9]");
         assertThat(print(connect(Form.NATIVE, "shop dry-run"))).isEqualTo(print(connect(Form.JVM, "shop dry-run")));
 
         node.awaitField("shops.v1alpha1.example.com/a", ".spec.large", "true");

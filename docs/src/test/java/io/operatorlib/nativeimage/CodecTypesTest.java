@@ -89,6 +89,10 @@ class CodecTypesTest {
     void onlyAJarThatRefersToTheLibraryIsTheOperatorsOwn(@TempDir Path operator, @TempDir Path other) throws Exception {
         Files.writeString(
                 copy(operator, ShareOperator.class, Beans.Listed.class).resolve("crds.yaml"), "");
+        for (String name : List.of("META-INF/fabric8/crd.yml", "META-INF/services/a.Service")) {
+            Files.createDirectories(operator.resolve(name).getParent());
+            Files.writeString(operator.resolve(name), "");
+        }
         Files.writeString(copy(other, Beans.Unlisted.class).resolve("other.yaml"), "");
 
         var own = new OperatorJars(List.of(operator, other, locate(Kind.class), locate(Gson.class)));
@@ -96,7 +100,7 @@ class CodecTypesTest {
         assertThat(List.<Class<?>>of(Beans.Listed.class, Beans.Unlisted.class, Kind.class, Gson.class))
                 .filteredOn(own::contains)
                 .containsExactly(Beans.Listed.class);
-        assertThat(own.listResources()).containsExactly("crds.yaml");
+        assertThat(own.listResources()).containsExactly("META-INF/fabric8/crd.yml", "crds.yaml");
     }
 
     private static List<Class<?>> loadExamples() throws IOException, URISyntaxException {

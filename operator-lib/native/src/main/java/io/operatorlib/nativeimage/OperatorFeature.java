@@ -75,7 +75,7 @@ public final class OperatorFeature implements Feature {
         }
         if (!Modifier.isAbstract(type.getModifiers())) {
             constructors.forEach(RuntimeReflection::register);
-            if (constructors.isEmpty() && !type.isEnum() && own.contains(type)) {
+            if (constructors.isEmpty() && !type.isEnum() && !type.getName().startsWith("java.")) {
                 access.registerAsUnsafeAllocated(type); // as Gson creates it
             }
         }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,7 @@ final class OperatorJars {
     private static final String LIBRARY = "io/operatorlib/";
     private static final String IMMUTABLES = "org/immutables/";
     private static final String MODELS = "io/kubernetes/client/openapi/models/";
+    private static final Pattern READ_BY_GRAALVM = Pattern.compile("META-INF/(MANIFEST.MF|(native-image|services)/.*)");
 
     private final Set<String> files = new TreeSet<>();
     private final Set<String> models = new TreeSet<>();
@@ -45,10 +47,11 @@ final class OperatorJars {
         return files.contains(type.getName().replace('.', '/') + ".class");
     }
 
-    /** The files that are neither classes nor in {@code META-INF}, which GraalVM reads itself. */
+    /** The files that are neither classes nor among those of {@code META-INF} that GraalVM reads itself. */
     List<String> listResources() {
         return files.stream()
-                .filter(name -> !name.endsWith(".class") && !name.startsWith("META-INF/"))
+                .filter(name -> !name.endsWith(".class")
+                        && !READ_BY_GRAALVM.matcher(name).matches())
                 .toList();
     }
 

@@ -124,11 +124,17 @@ class NativeImageNightly {
     }
 
     @Test
-    void bothFormsWriteTheSameChart(@TempDir Path folder) {
+    void bothFormsWriteTheSameChart(@TempDir Path folder) throws IOException {
         Stream.of(Form.values())
                 .forEach(form -> print(program(form, "cache chart " + form + " --image=localhost/operator:1")
                         .in(folder)));
-        Command.of("diff", "-r", Form.values()).in(folder).run().successful();
+        String crd = "caches.example.com.yaml"; // has a sealed type, whose order differs from build to build
+        Command.of("diff", "-r", "--exclude=" + crd, Form.values())
+                .in(folder)
+                .run()
+                .successful();
+        assertThat(KubeYaml.read(Files.readString(folder.resolve("NATIVE/crds/" + crd))))
+                .isEqualTo(KubeYaml.read(Files.readString(folder.resolve("JVM/crds/" + crd))));
     }
 
     @Test

@@ -133,8 +133,8 @@ final class TreeWalk<S, T> {
         } catch (DeletionRefusedException e) {
             log.addRefusedDeletion(name); // the wait that follows the deletions of a kind ends this sequence
             run.fail(name, e.refusal());
-            Failure refusal =
-                    Failure.of(name, e.refusal()); // the conditions have only the first, which another may cause
+            // the conditions have only the first refusal, whose cause may be a later one
+            Failure refusal = Failure.of(name, e.refusal());
             run.attempt().warn(refusal.reason(), name + ": " + refusal.message());
         } catch (Exception e) {
             if (hold != Hold.ALL && StepRefusedException.onlyDelays(e)) {

@@ -164,9 +164,8 @@ public final class ManagedKind<S, T, D> {
             write.call(client, call);
         } catch (Exception e) {
             throw call.fail(e);
-        } catch (StackOverflowError
-                | AssertionError
-                | LinkageError e) { // such as a class of the driver that is missing
+        } catch (StackOverflowError | AssertionError | LinkageError e) {
+            // such as a class of the driver that is missing
             throw call.fail(new IllegalStateException(e.toString(), e));
         } finally {
             lastWrites.put(seen.meta().key(), scheduler.nanoTime());

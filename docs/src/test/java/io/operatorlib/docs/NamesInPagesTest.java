@@ -209,7 +209,7 @@ class NamesInPagesTest {
         var project = Pattern.compile("<version>(.*?)</version>").matcher(pom);
         assertThat(project.find()).isTrue();
         var ours = Pattern.compile("io.operatorlib</groupId>\\s*<artifactId>[\\w-]+</artifactId>\\s*<version>(.*?)<"
-                + "|-DarchetypeVersion=(\\S+)|localhost/etcd-operator:(\\d+\\.[\\w.-]*\\w)");
+                + "|-DarchetypeVersion=(\\S+)|etcd-operator:(\\d+\\.[\\w.-]*\\w)");
         assertNothing(
                 "other versions than " + project.group(1),
                 page -> ours.matcher(page)

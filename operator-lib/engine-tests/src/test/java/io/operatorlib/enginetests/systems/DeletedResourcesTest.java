@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The listings on which the cleanups of a deleted resource rely. */
 class DeletedResourcesTest {
@@ -33,15 +31,28 @@ class DeletedResourcesTest {
         broker.sim.pass(Duration.ofSeconds(1));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aCleanupSeesAChangeFromJustBeforeTheDeletion(boolean kept) {
+    @Test
+    void aCleanupOfKeptObjectsWaitsForNoNewListing() {
+        broker.declarations = controller -> controller.cleanup("example.com/backup", seen -> Plan.withoutStatus());
+        broker.start(system -> system.keptIf(any -> true));
+        broker.declare("a", 1, "x");
+        awaitListing();
+        broker.hangs = any -> true;
+
+        broker.cluster.delete(TENANT, "a");
+        broker.sim.pass(Duration.ofSeconds(5));
+
+        assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void aCleanupSeesAChangeFromJustBeforeTheDeletion() {
         var sizes = new ArrayList<Integer>();
         broker.declarations = controller -> controller.cleanup("example.com/backup", seen -> {
             QUEUE.find(seen, "x").ifPresent(queue -> sizes.add(queue.size()));
             return Plan.<Status>withoutStatus();
         });
-        broker.start(system -> system.keptIf(any -> kept));
+        broker.start();
         broker.declare("a", 1, "x");
         awaitListing();
 

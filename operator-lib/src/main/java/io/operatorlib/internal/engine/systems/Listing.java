@@ -22,9 +22,9 @@ public final class Listing extends ForwardingMap<String, Object> {
      * What a listing was made from, beside the spec. After a change of either, the resource needs a new listing.
      *
      * @param credentials others may be those of another server
-     * @param deleting a cleanup cannot be repeated, so it must see what was restored or handed over just before the deletion
+     * @param deletesAll that cannot be undone, so the cleanups must see what was restored or handed over just before the deletion
      */
-    record Basis(Optional<Map<String, String>> credentials, boolean deleting) {}
+    record Basis(Optional<Map<String, String>> credentials, boolean deletesAll) {}
 
     Listing(Map<String, ?> objects, long ended, Basis basis) {
         this.basis = basis;

@@ -218,7 +218,7 @@ public final class ManagedKind<S, T, D> {
                 findSecretName(seen)
                         .flatMap(name -> NeededSecret.find(seen, name))
                         .map(NeededSecret::values),
-                seen.deleting());
+                seen.deleting() && !system.kept().test(seen.resource()));
     }
 
     boolean hasOutdatedListing(Observed<S, T> seen) {

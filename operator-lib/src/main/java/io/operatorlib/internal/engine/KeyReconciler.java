@@ -259,7 +259,9 @@ final class KeyReconciler<S, T> {
         try {
             heldSecrets.hold(attempt, from.seen());
             if (state.systems.awaitListing(from.seen())
-                    || (state.systems.haveOutdatedListing(from.seen()) && state.poller.refresh(from.key()))) {
+                    || (state.systems.haveOutdatedListing(from.seen())
+                            && state.poller.refresh(from.key())
+                            && !state.systems.isCleanupPaused(from.seen()))) {
                 return ReconcileResult.of(new End.Delayed(LISTING_RECHECK));
             }
         } catch (StaleObservationException | LeadershipLostException e) {

@@ -8,6 +8,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
+import io.operatorlib.external.RetryAfterException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,40 @@ class DeletedResourcesTest {
         broker.delete("a");
 
         assertThat(broker.writes()).contains("delete y").doesNotContain("delete x");
+    }
+
+    @Test
+    void aCleanupThatWaitsForAPauseSaysSoAndThenSeesANewListing() {
+        broker.declarations = controller -> controller.cleanup(
+                "example.com/backup",
+                seen -> Plan.<Status>withoutStatus()
+                        .waitUntil(
+                                QUEUE.find(seen, "x")
+                                        .filter(queue -> queue.size() == 1)
+                                        .isPresent(),
+                                "it is backed up"));
+        broker.start();
+        broker.declare("a", 1, "x");
+        broker.declare("b", 1, "y");
+        broker.fault = (what, call) -> {
+            if (what.startsWith("update")) {
+                broker.fault = (next, any) -> {};
+                throw new RetryAfterException(Duration.ofMinutes(10), "429");
+            }
+        };
+        broker.declare("b", 2, "y");
+        broker.queues.objects().put("x", new Queue(7));
+        broker.calls.clear();
+
+        broker.delete("a");
+
+        assertThat(broker.status("a")).contains("can be listed", "pause");
+        assertThat(broker.calls).isEmpty();
+
+        broker.sim.pass(Duration.ofMinutes(10));
+
+        assertThat(broker.status("a")).contains("it is backed up").doesNotContain("pause");
+        assertThat(broker.queues.objects()).containsKey("x");
     }
 
     @Test

@@ -130,14 +130,21 @@ public final class ManagedKind<S, T, D> {
     boolean isAboutToBeListed(Observed<S, T> seen) {
         return seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown
                 && unknown.pending()
-                && pacer.untilResumed(findLoad(seen.meta().key()).server()).compareTo(SHORT_PAUSE) <= 0;
+                && !isInLongPause(seen);
     }
 
-    /** Completes "waiting until"; empty if the listing is known. */
+    boolean isInLongPause(Observed<S, T> seen) {
+        return pacer.untilResumed(findLoad(seen.meta().key()).server()).compareTo(SHORT_PAUSE) > 0;
+    }
+
+    /** Completes "waiting until"; empty if the listing is known and current. */
     Optional<String> describeUnknown(Observed<S, T> seen) {
-        return seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown
-                ? Optional.of("each " + kind + " can be listed: "
-                        + (unknown.pending() ? RunningCall.PAUSED : unknown.reason()))
+        String awaited = "each " + kind + " can be listed: ";
+        if (seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown) {
+            return Optional.of(awaited + (unknown.pending() ? RunningCall.PAUSED : unknown.reason()));
+        }
+        return seen.deleting() && hasOutdatedListing(seen)
+                ? Optional.of(awaited + RunningCall.PAUSED)
                 : Optional.empty();
     }
 

@@ -64,6 +64,12 @@ public final class ManagedSystems<S, T> {
         return !kinds.isEmpty() && findRead(seen).anyMatch(kind -> kind.hasOutdatedListing(seen));
     }
 
+    /** Tells whether the listing that a deleted resource needs must wait for so long that its conditions should say so. */
+    public boolean isCleanupPaused(Observed<S, T> seen) {
+        return seen.deleting()
+                && findNeeded(seen).anyMatch(kind -> kind.hasOutdatedListing(seen) && kind.isInLongPause(seen));
+    }
+
     /** The kinds whose listings the next plan may read. An author's cleanup can read those of objects that are kept. */
     private Stream<ManagedKind<S, T, ?>> findRead(Observed<S, T> seen) {
         return Collections.disjoint(cleanups, seen.meta().finalizers()) ? findNeeded(seen) : kinds.values().stream();

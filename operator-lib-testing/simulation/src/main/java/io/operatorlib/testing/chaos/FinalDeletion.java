@@ -10,6 +10,7 @@ import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.checks.ExternalView;
 import io.operatorlib.testing.internal.checks.FullestDeletion;
 import io.operatorlib.testing.internal.state.ObjectId;
+import io.operatorlib.testing.internal.trials.Stage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -86,7 +87,7 @@ final class FinalDeletion<W> {
         // a random order of edits needs a run of its own only if something is suspicious
         List<String> known =
                 Collections.indexOfSubList(scenario.editNames(), edits) == 0 ? edits : scenario.editNames();
-        sim.pass(ScenarioRun.SETTLED);
+        sim.pass(Stage.SETTLED);
         if (findProblems(run, sim, world, findUsual(known), excused).isEmpty()) {
             return;
         }
@@ -173,10 +174,10 @@ final class FinalDeletion<W> {
 
     private Usual play(ScenarioRun<W> run, Sim sim, List<String> edits) {
         W world = run.start(sim);
-        sim.pass(ScenarioRun.SETTLED);
+        sim.pass(Stage.SETTLED);
         for (String edit : edits) {
             run.edit(sim, world, edit);
-            sim.pass(ScenarioRun.SETTLED);
+            sim.pass(Stage.SETTLED);
         }
         ExternalSystems external = SimInternals.Unstable.external(sim);
         Map<String, ExternalSystems.Answers> before = external.readAgain();

@@ -41,9 +41,6 @@ import org.jspecify.annotations.Nullable;
  * successful run is not a proof.
  */
 final class ScenarioRun<W> implements AutoCloseable {
-    /** Longer than the writes that follow the last change: a status, an Event. */
-    static final Duration SETTLED = Duration.ofMinutes(2);
-
     private final ChaosScenario<W> scenario;
     private final Map<String, Fault<W>> faultsAndEdits;
     private final List<String> edited = new ArrayList<>();
@@ -201,7 +198,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         for (String edit : scenario.editNames()) {
             Stage.settle(sim, scenario.convergence());
             if (!check.isAsWithoutFaults(state(world), edited)) {
-                sim.pass(SETTLED.plus(scenario.quiet()));
+                sim.pass(Stage.SETTLED.plus(scenario.quiet()));
                 compare(check, world);
             }
             if (scenario.wholeLife().isPresent()) {
@@ -368,7 +365,7 @@ final class ScenarioRun<W> implements AutoCloseable {
     }
 
     private String describe(Sim sim, W world) {
-        boolean busy = sim.elapsed().minus(lastChangeAt).compareTo(SETTLED) < 0;
+        boolean busy = sim.elapsed().minus(lastChangeAt).compareTo(Stage.SETTLED) < 0;
         var unmet = scenario.unmet(world);
         return (unmet.isEmpty() ? "" : "not true: " + String.join("; ", unmet) + "\n")
                 + ClusterDiagnosis.of(scenario.cluster(world))

@@ -167,6 +167,15 @@ public final class ApiProxy implements AutoCloseable {
         return on(Call::mutating);
     }
 
+    /**
+     * Whether a client is waiting for the end of a TLS handshake, or for the API server to open its watch.
+     *
+     * @hidden
+     */
+    public boolean isConnecting() {
+        return endpoint.isInHandshake() || server.isOpeningWatch();
+    }
+
     /** Closes every connection. No later request is forwarded. */
     @Override
     public void close() {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import okhttp3.Call;
@@ -64,6 +65,7 @@ final class Upstream implements AutoCloseable {
     private final OkHttpClient trusted;
     private final OkHttpClient anonymous;
     private final HttpUrl server;
+    private final AtomicInteger openingWatches = new AtomicInteger();
 
     private Upstream(ApiClient credentials, ApiClient none) {
         this.credentials = credentials;
@@ -128,6 +130,7 @@ final class Upstream implements AutoCloseable {
     /** Opens a watch; waits until the API server has said whether it does. */
     ApiWatch watch(HttpRequest request) throws IOException, InterruptedException {
         var watch = new HttpWatch(call(request, accepted(request, "protobuf"), false));
+        openingWatches.incrementAndGet();
         try {
             watch.begin().get();
             return watch;
@@ -137,7 +140,13 @@ final class Upstream implements AutoCloseable {
         } catch (InterruptedException e) {
             watch.close();
             throw e;
+        } finally {
+            openingWatches.decrementAndGet();
         }
+    }
+
+    boolean isOpeningWatch() {
+        return openingWatches.get() > 0;
     }
 
     /** The forms in which the client takes the reply, but for some. */

@@ -60,7 +60,6 @@ final class HttpConnection {
     }
 
     void run() throws IOException {
-        socket.startHandshake();
         while (true) {
             Exchange exchange;
             try {

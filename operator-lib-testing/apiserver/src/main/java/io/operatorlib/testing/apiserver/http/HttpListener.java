@@ -31,13 +31,14 @@ final class HttpListener implements AutoCloseable {
      */
     static final int MAX_CONNECTIONS = 2_000;
 
-    /** PodSessions that have arrived and not been accepted: a burst of clients that all start at once. */
+    /** Connections that have arrived and not been accepted: a burst of clients that all start at once. */
     private static final int BACKLOG = 200;
 
     private final ServerSocket server;
     private final SSLContext tls;
     private final Consumer<HttpExchange> handler;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> inHandshake = ConcurrentHashMap.newKeySet();
     private final AtomicLong numbers = new AtomicLong();
 
     private HttpListener(ServerSocket server, SSLContext tls, Consumer<HttpExchange> handler) {
@@ -69,6 +70,10 @@ final class HttpListener implements AutoCloseable {
         return server.getLocalPort();
     }
 
+    boolean isInHandshake() {
+        return !inHandshake.isEmpty();
+    }
+
     private void accept() {
         while (!server.isClosed()) {
             try {
@@ -79,6 +84,7 @@ final class HttpListener implements AutoCloseable {
                     continue;
                 }
                 connections.add(plain);
+                inHandshake.add(plain);
                 thread("apiserver-" + port() + "-" + numbers.incrementAndGet(), () -> serve(plain));
             } catch (IOException e) {
                 if (!server.isClosed()) {
@@ -99,12 +105,15 @@ final class HttpListener implements AutoCloseable {
             parameters.setWantClientAuth(true);
             parameters.setUseCipherSuitesOrder(false); // a kube-apiserver lets the client choose ChaCha20, too
             socket.setSSLParameters(parameters);
+            socket.startHandshake();
+            inHandshake.remove(plain);
             new HttpConnection(socket, handler).run();
         } catch (IOException e) {
             LOG.debug("connection ended reason={}", e.toString());
         } catch (RuntimeException e) {
             LOG.warn("connection failed", e);
         } finally {
+            inHandshake.remove(plain);
             connections.remove(plain);
         }
     }

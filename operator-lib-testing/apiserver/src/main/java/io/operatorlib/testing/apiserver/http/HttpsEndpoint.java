@@ -51,6 +51,11 @@ public final class HttpsEndpoint implements AutoCloseable {
         return listener.port();
     }
 
+    /** Whether a client has connected, and its TLS handshake has not ended yet. */
+    public boolean isInHandshake() {
+        return listener.isInHandshake();
+    }
+
     /** The CA certificate for clients, in PEM. */
     public String caPem() {
         return authority.pem();

@@ -78,7 +78,8 @@ final class Supervisor {
             List<Field> changed = tick();
             boolean computes = operator.busy();
             boolean requests = traffic.sampleActivity();
-            settling.sample(changed, requests || computes);
+            // on a busy machine, connecting can take so long that a hot loop would look like periodic work
+            settling.sample(changed, requests || computes || testbed.proxy().isConnecting());
             if (starting()) {
                 settling.reset();
             }

@@ -25,6 +25,20 @@ class FalseGreenIT {
         run.ends(run.output().contains("too busy to tell") ? 2 : 1, "\"patch gadgets/status a\"", "hot loop");
     }
 
+    /** A starved machine needs that long for a handshake. The operator sleeps meanwhile, and has no request in flight. */
+    @Test
+    void aHotLoopThatSlowHandshakesDelayDoesNotPass() throws IOException {
+        Path scenario = ExampleRun.copy(folder, "tiny/loop.yaml");
+        Path operator = scenario.resolveSibling("tiny.py");
+        String slowHandshakes = """
+                wrap = tls.wrap_socket
+                tls.wrap_socket = lambda plain, **options: time.sleep(0.3) or wrap(plain, **options)
+                """;
+        Files.writeString(operator, Files.readString(operator).replace("def send(", slowHandshakes + "def send("));
+
+        ExampleRun.of(scenario, List.of()).ends(2, "\"patch gadgets/status a\"", "too busy to tell");
+    }
+
     @Test
     @Slow
     void aStrictTestFailsOnAStateThatIsWrongOnlyOnce() throws IOException {

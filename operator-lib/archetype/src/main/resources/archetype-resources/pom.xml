@@ -9,7 +9,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <operatorlib.version>@project.version@</operatorlib.version>
-    <image>registry.example.com/${artifactId}:${version}</image>
+    <image>registry.example.com/${artifactId}:${project.version}</image>
     <!-- further options for the manifest or the chart -->
     <options/>
     <!-- for the tests, which end before the optimizing compiler pays off -->

@@ -10,8 +10,8 @@ objects:
     labels:
       example.com/role: db
       example.com/wiki: team
-      controller.kubernetes.io/hash: d8634ee5a0
-    name: team-db-d8634ee5a0
+      controller.kubernetes.io/hash: e303c1a1bc
+    name: team-db-e303c1a1bc
     namespace: default
     ownerReferences:
     - apiVersion: apps/v1
@@ -42,6 +42,9 @@ objects:
             resources: {}
             terminationMessagePath: "/dev/termination-log"
             terminationMessagePolicy: File
+            volumeMounts:
+            - mountPath: "/var/lib/wiki-db"
+              name: data
           dnsPolicy: ClusterFirst
           restartPolicy: Always
           schedulerName: default-scheduler
@@ -211,7 +214,7 @@ objects:
     labels:
       example.com/role: db
       example.com/wiki: team
-      controller.kubernetes.io/hash: d8634ee5a0
+      controller.kubernetes.io/hash: e303c1a1bc
     name: data-team-db-0
     namespace: default
     managedFields:
@@ -237,7 +240,7 @@ objects:
       example.com/wiki: team
       statefulset.kubernetes.io/pod-name: team-db-0
       apps.kubernetes.io/pod-index: "0"
-      controller-revision-hash: team-db-d8634ee5a0
+      controller-revision-hash: team-db-e303c1a1bc
     name: team-db-0
     namespace: default
     ownerReferences:
@@ -264,6 +267,9 @@ objects:
       resources: {}
       terminationMessagePath: "/dev/termination-log"
       terminationMessagePolicy: File
+      volumeMounts:
+      - mountPath: "/var/lib/wiki-db"
+        name: data
     dnsPolicy: ClusterFirst
     hostname: team-db-0
     restartPolicy: Always
@@ -629,6 +635,9 @@ objects:
           resources: {}
           terminationMessagePath: "/dev/termination-log"
           terminationMessagePolicy: File
+          volumeMounts:
+          - mountPath: "/var/lib/wiki-db"
+            name: data
           imagePullPolicy: IfNotPresent
         restartPolicy: Always
         dnsPolicy: ClusterFirst
@@ -662,11 +671,11 @@ objects:
     availableReplicas: 1
     collisionCount: 0
     currentReplicas: 1
-    currentRevision: team-db-d8634ee5a0
+    currentRevision: team-db-e303c1a1bc
     observedGeneration: 1
     readyReplicas: 1
     replicas: 1
-    updateRevision: team-db-d8634ee5a0
+    updateRevision: team-db-e303c1a1bc
     updatedReplicas: 1
 - apiVersion: example.com/v1
   kind: Wiki

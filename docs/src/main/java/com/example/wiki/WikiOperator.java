@@ -15,6 +15,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.ClaimMark;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
@@ -35,7 +36,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs a wiki: a database, a migration of its schema, and a web server. */
+/**
+ * Runs a wiki: a database, a migration of its schema, and a web server. The images and the path of the data are placeholders. Add the
+ * Services that your images need.
+ */
 final class WikiOperator {
     record WikiSpec(
             @Default("wiki:1") String image,
@@ -126,6 +130,8 @@ final class WikiOperator {
         var claim = Resources.persistentVolumeClaim(
                 new V1ObjectMeta().name("data"), seen.spec().storage(), null);
         var template = pods(seen, "db", "wiki-db:1", "Always");
+        var mount = new V1VolumeMount().name("data").mountPath("/var/lib/wiki-db");
+        requireNonNull(template.getSpec()).getContainers().get(0).addVolumeMountsItem(mount);
         var set = Resources.statefulSet(seen.childMeta("db"), labels(seen, "db"), 1, template);
         requireNonNull(set.getSpec()).serviceName(seen.meta().name() + "-db").addVolumeClaimTemplatesItem(claim);
         return set;

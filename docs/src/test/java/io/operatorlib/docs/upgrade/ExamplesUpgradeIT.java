@@ -69,8 +69,6 @@ class ExamplesUpgradeIT {
         client = new KubeClient(server.api());
         Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
         client.create(KindRef.assumed("v1", "Namespace"), "", Json.parse("{\"metadata\":{\"name\":\"shop\"}}"), "user");
-        String controllers = "garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished";
-        start("controllers.log", Servers.controllerManager(folder.resolve("kubeconfig"), controllers));
         webhook = "https://127.0.0.1:" + FreePorts.pick();
     }
 
@@ -101,6 +99,9 @@ class ExamplesUpgradeIT {
         declare(PORTALS, "portal", "{'instances':2}");
         declare(TENANTS, "tenant", "{'portal':'portal','displayName':'Tenant','importFrom':'users'}");
         declare(WIKIS, "wiki", "{'metrics':true}");
+        mountClaimOfWiki();
+        String controllers = "garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished";
+        start("controllers.log", Servers.controllerManager(folder.resolve("kubeconfig"), controllers));
         awaitReady();
         // the wiki's Job stays, and the tenant's is deleted: only what is remembered prevents a second import
         await(() -> assertThat(list(JOBS)).hasSize(1));
@@ -132,6 +133,24 @@ class ExamplesUpgradeIT {
             }
         }
         assertNoFinalizerIsStuck();
+    }
+
+    /** The wiki of the releases up to 0.4.0 lacks this mount. Adding it later would restart the database, and rightly so. */
+    private void mountClaimOfWiki() {
+        var sets = KindRef.assumed("apps/v1", "StatefulSet");
+        await(() -> {
+            JsonObject set = list(sets).stream()
+                    .filter(each -> Json.key(each).name().equals("wiki-db"))
+                    .findFirst()
+                    .orElseThrow();
+            JsonObject container =
+                    Json.objects(set, "spec", "template", "spec", "containers").get(0);
+            container.add(
+                    "volumeMounts",
+                    json("{'all':[{'name':'data','mountPath':'/var/lib/wiki-db'}]}")
+                            .get("all"));
+            client.mergePatch(sets, Json.key(set), "", set, "user");
+        });
     }
 
     private void assertNoFinalizerIsStuck() throws Exception {

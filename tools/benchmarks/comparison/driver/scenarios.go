@@ -19,7 +19,7 @@ const (
 	quiet = 30 * time.Millisecond
 
 	withOneChild     = "go,josdk,client-java,release," + control
-	withFiveChildren = "go,go-predicate,go-apply,josdk," + control
+	withFiveChildren = "go,go-predicate,go-apply,josdk,release," + control
 )
 
 type scenario struct {
@@ -33,11 +33,11 @@ type scenario struct {
 var scenarios = []scenario{
 	{"distant", 5, 100, withFiveChildren, playDistant},
 	{"unread-status", 5, 50, withFiveChildren, playUnreadStatus},
-	{"five-children", 5, 50, withFiveChildren + ",release", playFiveChildren},
-	{"restart", 5, 25, "go,go-predicate,go-apply,josdk", playRestart},
+	{"five-children", 5, 50, withFiveChildren, playFiveChildren},
+	{"restart", 5, 25, "go,go-predicate,go-apply,josdk,release", playRestart},
 	{"one-child", 1, 500, withOneChild, playOneChild},
 	{"start", 1, 0, withOneChild, playStart},
-	{"compiled", 5, 50, withFiveChildren + ",release", playCompiled},
+	{"compiled", 5, 50, withFiveChildren, playCompiled},
 	{"cold", 1, 2000, "go,release", playCold},
 	{"unrelated", 1, 100, "go,release", playUnrelated},
 	{"soak", 1, 5000, "go", playSoak},

@@ -25,6 +25,7 @@ import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.LogManager;
 
 /**
  * Measures a test of all crash points in a new JVM, as {@code mvn test} runs it. The operator keeps a password, a database, a
@@ -40,6 +41,7 @@ public final class CrashPointCost {
     private CrashPointCost() {}
 
     public static void main(String[] args) throws Throwable {
+        LogManager.getLogManager().reset(); // the tests of a generated project have no log either
         var scenario = ChaosScenario.ofFixture("shop", CrashPointCost::startCluster, cluster -> cluster)
                 .given(SHOP, "a", new Spec(List.of("dev", "test"), "shop:1"))
                 .edit("add a stage", SHOP, "a", spec -> new Spec(List.of("dev", "test", "live"), spec.image()))

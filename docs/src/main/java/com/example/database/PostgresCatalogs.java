@@ -10,12 +10,16 @@ import java.util.Map;
  *
  * <p>No transaction can both create a database and comment on it, and the application may overwrite the comment. So a database is also
  * recognized by the comment of its role, which has the same name. A new database is closed until an update has set its permissions.
+ *
+ * <p>A database that an administrator has renamed keeps its comment, but has no role of its name. It is not listed, because the library
+ * would drop it with the resource, and the last backup would not have it.
  */
 final class PostgresCatalogs implements ExternalClient<Catalog> {
     private static final String DATABASES_WITH_COMMENT = """
-            SELECT datname, pg_get_userbyid(datdba), datallowconn, oid FROM pg_database
-            WHERE ? IN (shobj_description(oid, 'pg_database'),
-                CASE WHEN datname = pg_get_userbyid(datdba) THEN shobj_description(datdba, 'pg_authid') END)""";
+            SELECT datname, pg_get_userbyid(datdba), datallowconn, d.oid
+            FROM pg_database d JOIN pg_roles r ON rolname = datname
+            WHERE ? IN (shobj_description(d.oid, 'pg_database'),
+                CASE WHEN datdba = r.oid THEN shobj_description(r.oid, 'pg_authid') END)""";
 
     @Override
     public Map<String, Catalog> list(ExternalCall call) throws Exception {

@@ -118,8 +118,10 @@ class DatabaseOperatorIT {
         leavesATakenNameAlone();
         asksBeforeItReplacesADroppedDatabase();
 
+        postgres.ask("ALTER DATABASE two_shop RENAME TO before_restore");
         List.of("one", "two")
                 .forEach(name -> client.delete(NAMESPACES, new ResourceKey("", name), DeleteOptions.DEFAULT));
+        leavesARenamedDatabaseToTheAdministrator();
         await(() -> assertThat(List.of("one", "two"))
                 .allMatch(name ->
                         client.find(NAMESPACES, new ResourceKey("", name)).isEmpty()));
@@ -188,6 +190,13 @@ class DatabaseOperatorIT {
                 "user");
         awaitReady("two");
         assertThat(logIn("two", "two_shop_user", "SELECT current_database()")).containsExactly("two_shop");
+    }
+
+    /** The last backup would not find it. */
+    private void leavesARenamedDatabaseToTheAdministrator() throws Exception {
+        await(() -> assertThat(get("two").toString()).contains("owner of database before_restore"));
+        postgres.ask("DROP DATABASE before_restore");
+        running.trigger(DATABASE, new ResourceKey("two", "shop"));
     }
 
     private void createNamespace(String name) {

@@ -17,6 +17,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.MinLength;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,8 +35,8 @@ final class RemoteLoginOperator {
     /** @param secret the name of the copy; empty if there is none */
     record RemoteLoginStatus(String secret) {}
 
-    /** Empty if the other cluster has no such Secret or key. */
-    record Password(Optional<String> text) {
+    /** Empty if the other cluster has no such Secret or key. It holds no array, because polled values are compared with equals. */
+    record Password(Optional<String> base64) {
         @Override
         public String toString() {
             return "a password";
@@ -57,7 +58,8 @@ final class RemoteLoginOperator {
                             seen.spec().sourceNamespace(), seen.spec().sourceSecret());
                     return new Password(KubeApis.client(connect.apply(kubeconfig(seen)), Duration.ofSeconds(4))
                             .get(V1Secret.class, source)
-                            .flatMap(secret -> read(secret, "password")));
+                            .flatMap(secret -> read(secret, "password"))
+                            .map(Base64.getEncoder()::encodeToString));
                 })
                 .reconcile(RemoteLoginOperator::reconcile);
         // endregion
@@ -72,13 +74,13 @@ final class RemoteLoginOperator {
         if (password.isEmpty()) {
             return Plan.withoutStatus(); // no pruning, so the copy stays during an outage
         }
-        Optional<String> text = password.get().text();
-        if (text.isEmpty()) {
+        Optional<byte[]> bytes = password.get().base64().map(Base64.getDecoder()::decode);
+        if (bytes.isEmpty()) {
             return Plan.of(new RemoteLoginStatus(""))
                     .prune()
                     .condition(Condition.ready(false, "NoPassword", "the other cluster has no such password"));
         }
-        var copy = new V1Secret().metadata(seen.childMeta("login")).stringData(Map.of("password", text.get()));
+        var copy = new V1Secret().metadata(seen.childMeta("login")).data(Map.of("password", bytes.get()));
         return Plan.of(new RemoteLoginStatus(
                         Objects.requireNonNull(copy.getMetadata().getName())))
                 .apply(copy)
@@ -89,11 +91,12 @@ final class RemoteLoginOperator {
         return seen.watched(V1Secret.class).stream()
                 .findFirst()
                 .flatMap(secret -> read(secret, "kubeconfig"))
+                .map(bytes -> new String(bytes, UTF_8))
                 .orElseThrow(() -> new ActionRejectedException(
                         "NoKubeconfig", "create the Secret " + seen.spec().cluster() + " with the key kubeconfig"));
     }
 
-    private static Optional<String> read(V1Secret secret, String key) {
-        return Optional.ofNullable(secret.getData()).map(data -> data.get(key)).map(bytes -> new String(bytes, UTF_8));
+    private static Optional<byte[]> read(V1Secret secret, String key) {
+        return Optional.ofNullable(secret.getData()).map(data -> data.get(key));
     }
 }

@@ -15,7 +15,6 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -106,24 +105,22 @@ class SecondClusterTest {
                     return other;
                 }));
         addKubeconfig(hub);
-        V1Secret source =
-                client.apply(new V1Secret().metadata(meta("db")).stringData(Map.of("password", "one")), "user");
+        byte[] password = {(byte) 0xff, (byte) 0xfe, 0, 'a'}; // not UTF-8
+        V1Secret source = client.apply(new V1Secret().metadata(meta("db")).data(Map.of("password", password)), "user");
         hub.create(RemoteLoginOperator.LOGIN, "app", new RemoteLoginSpec("east", "default", "db"));
         await("the password is copied", () -> hub.isReady(RemoteLoginOperator.LOGIN, "app"));
-        assertThat(readCopy(hub)).hasValue("one");
+        assertThat(readCopy(hub)).hasValue(password);
 
         down.set(true);
         client.delete(source);
         sim.pass(Duration.ofSeconds(90));
-        assertThat(readCopy(hub)).hasValue("one");
+        assertThat(readCopy(hub)).hasValue(password);
 
         down.set(false);
         await("the copy is deleted", () -> readCopy(hub).isEmpty());
     }
 
-    private static Optional<String> readCopy(SimCluster hub) {
-        return hub.get(V1Secret.class, "app-login")
-                .map(V1Secret::getData)
-                .map(data -> new String(data.get("password"), StandardCharsets.UTF_8));
+    private static Optional<byte[]> readCopy(SimCluster hub) {
+        return hub.get(V1Secret.class, "app-login").map(V1Secret::getData).map(data -> data.get("password"));
     }
 }

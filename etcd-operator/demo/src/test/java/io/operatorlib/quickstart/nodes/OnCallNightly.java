@@ -74,6 +74,8 @@ class OnCallNightly {
             var data = db.written();
             db.empty(db.members().get(0), db.members().get(1));
             assertNamed(db, "QuorumLost +False +MemberDataLost", "lost its content", "kubectl etcd recover");
+            // Until then the operator proposes the volumes, and the plugin stops if the proposal changes while it runs.
+            db.await("the survivor has answered", () -> db.condition("Ready").contains("This member answers"));
 
             db.kubectl("etcd recover db --yes");
             assertThat(db.contents()).containsAllEntriesOf(data);

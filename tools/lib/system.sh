@@ -57,3 +57,10 @@ require_isolation() { # require_isolation COMMAND
   [ -z "$obstacle" ] || refuse "$1 runs real programs in pods, which this machine cannot isolate." "$obstacle" \
     "On any system you can use the development container in .devcontainer; see docs/getting-started/platforms.md."
 }
+
+# Pods share the machine's network. No pod has the address 127.0.0.2, so only a program on all addresses answers there.
+require_operator_port() { # require_operator_port COMMAND
+  ! (: < /dev/tcp/127.0.0.2/8080) 2>/dev/null \
+    || refuse "A program listens on port 8080 of all addresses, so the operator's pod of $1 could not use that port." \
+      "Stop that program, or let it listen on 127.0.0.1 only. To find it: ss -ltnp 'sport = :8080'"
+}

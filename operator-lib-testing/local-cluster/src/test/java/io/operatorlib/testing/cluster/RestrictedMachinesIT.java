@@ -3,7 +3,11 @@ package io.operatorlib.testing.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.Operator;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -127,12 +131,40 @@ class RestrictedMachinesIT {
         assertScriptsRefuse(List.of(), advice);
     }
 
-    private void assertScriptsRefuse(List<String> prefix, String advice) throws Exception {
-        // without the scripts that fetch and build
+    /** Runs the command that follows the address, while it listens on the operator's port. */
+    static final class HoldsPort {
+        public static void main(String[] arguments) throws Exception {
+            try (var socket = new ServerSocket()) {
+                socket.bind(new InetSocketAddress(InetAddress.getByName(arguments[0]), Operator.HTTP_PORT));
+                System.exit(new ProcessBuilder(arguments[1]).inheritIO().start().waitFor());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0.0.0, listens on port 8080", "127.0.0.1, tools/etcd-binaries"})
+    void theQuickstartStopsOnlyForAProgramThatHasThePortOfThePods(String address, String message) throws Exception {
+        copyScripts();
+        addProgram("mvn", "true");
+        addProgram("javac", "echo javac 17");
+
+        assertThat(run(
+                        Restriction.prefixWith(""),
+                        JAVA + "'" + HoldsPort.class.getName() + "' " + address + " ./quickstart"))
+                .contains(message);
+    }
+
+    /** Leaves out the scripts that fetch and build. */
+    private void copyScripts() throws IOException {
         Files.createDirectories(folder.resolve("tools/lib"));
-        Files.copy(Checkout.file("tools/lib/system.sh"), folder.resolve("tools/lib/system.sh"));
-        for (String script : List.of("quickstart", "local-cluster")) {
+        for (String script : List.of("tools/lib/system.sh", "quickstart", "local-cluster")) {
             Files.copy(Checkout.file(script), folder.resolve(script));
+        }
+    }
+
+    private void assertScriptsRefuse(List<String> prefix, String advice) throws Exception {
+        copyScripts();
+        for (String script : List.of("quickstart", "local-cluster")) {
             assertThat(run(prefix, "./" + script))
                     .contains(advice, ".devcontainer")
                     .hasLineCount(4)
@@ -227,6 +259,10 @@ class RestrictedMachinesIT {
 
         /** The words that precede a command. They may write files into its working directory. */
         List<String> prefix() {
+            return prefixWith(setup);
+        }
+
+        static List<String> prefixWith(String setup) {
             var prefix = new ArrayList<>(List.of(NAMESPACES.split(" ")));
             prefix.addAll(
                     List.of("sh", "-ec", "PATH=$PATH:/usr/sbin; ip link set lo up\n" + setup + "\nexec \"$@\"", "sh"));

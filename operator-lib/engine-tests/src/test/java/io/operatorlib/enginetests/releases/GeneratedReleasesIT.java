@@ -40,7 +40,14 @@ class GeneratedReleasesIT {
                     .then(Verb.PATCH)
                     .then(Verb.DROP_FIELD, Field.TIER, 0)
                     .then(Verb.RELEASE)
-                    .then(Verb.APPLY, Field.MESSAGE, 1));
+                    .then(Verb.APPLY, Field.MESSAGE, 1),
+            // the first release has no webhook, and may not change the CRD
+            Sequence.of(Trait.CHECK)
+                    .then(Verb.ADD_VERSION)
+                    .then(Verb.RELEASE)
+                    .then(Verb.PATCH)
+                    .then(Verb.ROLL_BACK)
+                    .then(Verb.APPLY));
 
     @Test
     void everyReleaseThatTheBuildAcceptsStartsAndKeepsEveryValue(@TempDir Path folder) throws Exception {

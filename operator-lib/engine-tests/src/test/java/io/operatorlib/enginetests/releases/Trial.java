@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.releases;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.enginetests.releases.Release.Stage;
 import io.operatorlib.enginetests.releases.Release.Version;
@@ -276,7 +277,22 @@ final class Trial {
             site.pass(EXPOSURE);
         }
         restartAs(running);
+        if (!project.appliesCrd()
+                && project.webhook(running).isEmpty()
+                && project.webhook(installed).isPresent()) {
+            await(this::stopServingSpokes);
+            restartAs(running);
+        }
         settle();
+    }
+
+    /** As the manual says: a release without a webhook leaves this to the administrator who applies the CRD. */
+    private void stopServingSpokes() {
+        JsonObject crd = cluster.get(cluster.crd());
+        for (JsonElement version : Cluster.items(crd, "spec", "versions")) {
+            version.getAsJsonObject().add("served", version.getAsJsonObject().get("storage"));
+        }
+        cluster.write(Method.PUT, cluster.crd(), crd);
     }
 
     private void checkDryRun() throws InterruptedException {

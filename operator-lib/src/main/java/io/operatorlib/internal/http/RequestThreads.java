@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of one HTTP server, with a limit for how long a client can hold one.
@@ -24,8 +25,8 @@ import java.util.concurrent.TimeUnit;
  * to those of the program that embeds this library, and they disconnect a client whose request waits in a handler.
  */
 final class RequestThreads implements Executor, AutoCloseable {
-    /** A head has a few lines. */
-    private static final Duration LONGEST_HEAD = Duration.ofSeconds(5);
+    /** A head has a few lines. The time also runs for a connection that an API server has opened, and keeps for a later request. */
+    private static final Duration LONGEST_HEAD = Duration.ofSeconds(7);
 
     /** There may be many metrics and a slow reader. An API server waits for a webhook for 30 seconds at most. */
     static final Duration LONGEST_REPLY = Duration.ofSeconds(30);
@@ -33,11 +34,17 @@ final class RequestThreads implements Executor, AutoCloseable {
     /** A connection that is closed while the client is still sending may lose the last reply. */
     private static final Duration LINGER = Duration.ofSeconds(2);
 
+    private final Duration longestHead;
     private final ExecutorService threads;
     private final ScheduledThreadPoolExecutor timer;
     private final ConcurrentMap<Thread, Limit> limits = new ConcurrentHashMap<>();
 
     RequestThreads(String name, int number) {
+        this(name, number, LONGEST_HEAD);
+    }
+
+    RequestThreads(String name, int number, Duration longestHead) {
+        this.longestHead = longestHead;
         ThreadFactory daemons = body -> {
             var thread = new Thread(body, name);
             thread.setDaemon(true);
@@ -56,8 +63,10 @@ final class RequestThreads implements Executor, AutoCloseable {
         private boolean reached;
         private boolean over;
 
-        Limit(Duration atMost, Runnable lastReply) {
-            alarm = timer.schedule(() -> reach(lastReply), atMost.toNanos(), TimeUnit.NANOSECONDS);
+        Limit(Duration atMost, @Nullable Runnable lastReply) {
+            // without a last reply, a connection that lingered would look usable, and lose the next request
+            Runnable action = lastReply == null ? this::interrupt : () -> reach(lastReply);
+            alarm = timer.schedule(action, atMost.toNanos(), TimeUnit.NANOSECONDS);
         }
 
         private void reach(Runnable lastReply) {
@@ -74,6 +83,7 @@ final class RequestThreads implements Executor, AutoCloseable {
         /** Repeated, because the thread may wait for several things. */
         private synchronized void interrupt() {
             if (!over) {
+                reached = true;
                 thread.interrupt();
                 var unused = timer.schedule(this::interrupt, LINGER.toNanos(), TimeUnit.NANOSECONDS);
             }
@@ -95,7 +105,7 @@ final class RequestThreads implements Executor, AutoCloseable {
     @Override
     public void execute(Runnable exchange) {
         threads.execute(() -> {
-            limit(LONGEST_HEAD, () -> {});
+            limit(longestHead);
             try {
                 exchange.run();
             } finally {
@@ -105,13 +115,18 @@ final class RequestThreads implements Executor, AutoCloseable {
         });
     }
 
+    /** Sets a limit at which the connection is closed at once. */
+    boolean limit(Duration atMost) {
+        return limit(atMost, null);
+    }
+
     /**
      * Limits what this thread does from now on; the limit before ends.
      *
      * @param lastReply runs at the limit, in another thread; the connection is closed a moment later
      * @return false if the limit before has been reached, so that the client has had its last reply
      */
-    boolean limit(Duration atMost, Runnable lastReply) {
+    boolean limit(Duration atMost, @Nullable Runnable lastReply) {
         Limit before = limits.get(Thread.currentThread());
         if (before != null && !before.kept()) {
             return false;
@@ -123,7 +138,7 @@ final class RequestThreads implements Executor, AutoCloseable {
     /** A handler of requests without a body, whose reply is limited. */
     HttpHandler limited(HttpHandler handler) {
         return exchange -> {
-            if (limit(LONGEST_REPLY, () -> {})) {
+            if (limit(LONGEST_REPLY)) {
                 try (exchange) {
                     handler.handle(exchange);
                 }

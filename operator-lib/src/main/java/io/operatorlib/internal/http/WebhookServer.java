@@ -185,7 +185,7 @@ public final class WebhookServer implements WebhookListener {
             reply(exchange, 413, "text/plain", "more than " + size + " bytes\n");
             return;
         }
-        if (!threads.limit(RequestThreads.LONGEST_REPLY, () -> {})) {
+        if (!threads.limit(RequestThreads.LONGEST_REPLY)) {
             return; // refused meanwhile
         }
         String text;

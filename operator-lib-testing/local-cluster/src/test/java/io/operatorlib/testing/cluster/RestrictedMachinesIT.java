@@ -136,21 +136,29 @@ class RestrictedMachinesIT {
         public static void main(String[] arguments) throws Exception {
             try (var socket = new ServerSocket()) {
                 socket.bind(new InetSocketAddress(InetAddress.getByName(arguments[0]), Operator.HTTP_PORT));
-                System.exit(new ProcessBuilder(arguments[1]).inheritIO().start().waitFor());
+                System.exit(new ProcessBuilder("sh", "-c", arguments[1])
+                        .inheritIO()
+                        .start()
+                        .waitFor());
             }
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"0.0.0.0, listens on port 8080", "127.0.0.1, tools/etcd-binaries"})
-    void theQuickstartStopsOnlyForAProgramThatHasThePortOfThePods(String address, String message) throws Exception {
+    @CsvSource({
+        "0.0.0.0, ./quickstart, listens on port 8080",
+        "127.0.0.1, ./quickstart, tools/etcd-binaries",
+        "0.0.0.0, ./quickstart --pods fd00:10:244::/112, tools/etcd-binaries"
+    })
+    void theQuickstartStopsOnlyForAProgramThatHasThePortOfThePods(String address, String command, String message)
+            throws Exception {
         copyScripts();
         addProgram("mvn", "true");
         addProgram("javac", "echo javac 17");
 
         assertThat(run(
                         Restriction.prefixWith(""),
-                        JAVA + "'" + HoldsPort.class.getName() + "' " + address + " ./quickstart"))
+                        JAVA + "'" + HoldsPort.class.getName() + "' " + address + " '" + command + "'"))
                 .contains(message);
     }
 

@@ -124,7 +124,7 @@ final class RequestThreads implements Executor, AutoCloseable {
      * Limits what this thread does from now on; the limit before ends.
      *
      * @param lastReply runs at the limit, in another thread; the connection is closed a moment later
-     * @return false if the limit before has been reached, so that the client has had its last reply
+     * @return false if the limit before has been reached, so that the client has had its last reply, or its connection is closed
      */
     boolean limit(Duration atMost, @Nullable Runnable lastReply) {
         Limit before = limits.get(Thread.currentThread());

@@ -97,6 +97,8 @@ public class TakeBackE2E {
             var processes = processes();
             admin.edit("db", "{\"storage\":{\"persistent\":{\"retention\":\"Retain\"}}}");
             awaitReady();
+            // the admission policy refuses an earlier deletion
+            Await.until("the volumes are retained", this::retainsVolumes, () -> admin.cluster("db"));
             assertThat(processes()).as("no member has restarted").isEqualTo(processes);
             admin.delete("db");
             Await.until("only the claims are left", () -> admin.remainingObjects("db") == 3);
@@ -160,6 +162,12 @@ public class TakeBackE2E {
             return members.stream()
                     .map(member -> EtcdAdmin.process(member.name()).pid())
                     .toList();
+        }
+
+        private boolean retainsVolumes() {
+            return Json.objects(admin.cluster("db").orElseThrow(), "status", "conditions").stream()
+                    .anyMatch(condition -> Json.text(condition, "type").equals("VolumesRetained")
+                            && Json.text(condition, "status").equals("True"));
         }
 
         private void awaitReady() {

@@ -148,6 +148,8 @@ class RestrictedMachinesIT {
     @CsvSource({
         "0.0.0.0, ./quickstart, listens on port 8080",
         "127.0.0.1, ./quickstart, tools/etcd-binaries",
+        "0.0.0.0, ./quickstart --pods 127.64.0.0/16, listens on port 8080",
+        "0.0.0.0, ./quickstart --pods=fd00:10:244::/112, tools/etcd-binaries",
         "0.0.0.0, ./quickstart --pods fd00:10:244::/112, tools/etcd-binaries"
     })
     void theQuickstartStopsOnlyForAProgramThatHasThePortOfThePods(String address, String command, String message)

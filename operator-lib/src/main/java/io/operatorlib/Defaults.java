@@ -4,7 +4,7 @@ package io.operatorlib;
  * The rules by which the library treats an operator, named after the release that introduced them. A new operator selects the latest:
  *
  * <pre>{@code
- * Operator.named("wiki-operator").defaults(Defaults.V0_4)
+ * Operator.named("wiki-operator").defaults(Defaults.V0_6)
  * }</pre>
  *
  * <p>An upgrade of the library never changes the rules that you have selected. A release with better rules adds a constant, and you
@@ -46,5 +46,14 @@ public enum Defaults {
      *   <li>{@link Operator#run} throws after a dry run that is incomplete.
      * </ul>
      */
-    V0_4
+    V0_4,
+
+    /**
+     * As {@link #V0_4}, with these differences. Release 0.5.0 added no rules.
+     *
+     * <ul>
+     *   <li>A reconcile or a poll that waits for a slow call does not hold up those of other resources.
+     * </ul>
+     */
+    V0_6
 }

@@ -23,7 +23,7 @@ data class ShopStatus(val applied: ShopSpec)
 fun main(args: Array<String>) {
     val shop = Kind.of("example.com", "v1", "Shop", ShopSpec::class.java, ShopStatus::class.java)
     Operator.named("shop-operator")
-        .defaults(Defaults.V0_4)
+        .defaults(Defaults.V0_6)
         .crd(Crd.hub(shop))
         .controller(Controller.of(shop).reconcile { seen -> Plan.of(ShopStatus(seen.spec())) })
         .run(*args)

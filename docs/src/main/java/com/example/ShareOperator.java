@@ -44,7 +44,7 @@ public final class ShareOperator {
                 .listingDelay(Duration.ofMillis(200)) // a network file system may show a change late
                 .interval(Duration.ofSeconds(2));
         Operator.named("share-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SHARE))
                 .controller(Controller.of(SHARE).manages(server).reconcile(ShareOperator::reconcile))
                 .withoutHttpServer()

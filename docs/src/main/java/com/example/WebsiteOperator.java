@@ -70,7 +70,7 @@ public final class WebsiteOperator {
 
     static Operator operator() {
         return Operator.named("website-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND)
                         .revision(2)
                         .printerColumn("Title", ".spec.title")

@@ -103,7 +103,7 @@ class ClientOutageTest {
         var notes = ExternalSystem.of(BOARD, "example.com/notes", meta -> "boards/" + meta.key())
                 .kind(NOTE, client);
         return Operator.named("boards")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(BOARD))
                 .controller(Controller.of(BOARD)
                         .manages(notes)

@@ -38,7 +38,7 @@ class FailedJobTest {
 
     // region failed-job-test
     private static Observed.Builder<ShopSpec, ShopStatus> shop(String image) {
-        return Observed.of(SHOP, "default", "books", new ShopSpec(image)).defaults(Defaults.V0_4);
+        return Observed.of(SHOP, "default", "books", new ShopSpec(image)).defaults(Defaults.V0_6);
     }
 
     private static V1Job createFailedJob(String image) {
@@ -71,7 +71,7 @@ class FailedJobTest {
             var cluster = SimCluster.running(
                     sim,
                     any -> Operator.named("shops")
-                            .defaults(Defaults.V0_4)
+                            .defaults(Defaults.V0_6)
                             .crd(Crd.hub(SHOP))
                             .controller(controller));
             SimulatedWorkloads.addTo(cluster, pod -> pod.toString().contains("typo"));

@@ -23,7 +23,7 @@ class PlannedYamlTest {
     @Test
     void anApiServerAcceptsThePlannedChildren(@TempDir Path folder) throws IOException {
         var seen = Observed.of(WebsiteOperator.KIND, "default", "hello", new WebsiteSpec("Hello", "It works."))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .build();
         Path file = folder.resolve("children.yaml");
 

@@ -47,7 +47,7 @@ class PlantedBugTest {
         return ChaosScenario.ofOperator(
                         "website",
                         () -> Operator.named("website-operator")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(WebsiteOperator.KIND))
                                 .controller(Controller.of(WebsiteOperator.KIND)
                                         .owns(V1ConfigMap.class)

@@ -16,7 +16,7 @@ class WebsiteReconcilerTest {
     @Test
     void aNewWebsiteGetsAPageAWebServerAndAService() {
         var seen = Observed.of(WebsiteOperator.KIND, "default", "hello", new WebsiteSpec("Hello", "It works."))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .build();
 
         var plan = WebsiteOperator.reconcile(seen);

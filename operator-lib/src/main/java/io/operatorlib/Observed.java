@@ -93,7 +93,7 @@ public final class Observed<S, T> {
      *
      * <pre>{@code
      * var seen = Observed.of(SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
-     *         .defaults(Defaults.V0_4)
+     *         .defaults(Defaults.V0_6)
      *         .watched(V1ConfigMap.class, List.of(pages))
      *         .build();
      * }</pre>

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * <pre>{@code
  * public static void main(String[] args) {
  *     Operator.named("site-operator")
- *             .defaults(Defaults.V0_4)
+ *             .defaults(Defaults.V0_6)
  *             .crd(Crd.hub(SITE))
  *             .controller(Controller.of(SITE).owns(V1Deployment.class).reconcile(SiteOperator::reconcile))
  *             .run(args);

@@ -36,7 +36,7 @@ class InvalidNamesTest {
         assertRefused(
                 "namespace",
                 name,
-                () -> Operator.named("pages").defaults(Defaults.V0_4).namespaces(List.of("a", name)));
+                () -> Operator.named("pages").defaults(Defaults.V0_6).namespaces(List.of("a", name)));
         assertRefused("namespace", name, () -> SERVER.namespace(name));
         assertRefused("Service", name, () -> ConversionServer.behindService(name));
         assertRefused("Secret", name, () -> SERVER.certificatesFrom(name));
@@ -54,10 +54,10 @@ class InvalidNamesTest {
 
     @Test
     void anOperatorMayHaveAnyNameThatAFieldManagerMayHave() {
-        assertThat(Operator.named("Pages Operator").defaults(Defaults.V0_4).name())
+        assertThat(Operator.named("Pages Operator").defaults(Defaults.V0_6).name())
                 .isEqualTo("Pages Operator");
-        assertRefused("operator", "printable", () -> Operator.named(" ").defaults(Defaults.V0_4));
-        assertRefused("operator", "printable", () -> Operator.named("pages\n").defaults(Defaults.V0_4));
+        assertRefused("operator", "printable", () -> Operator.named(" ").defaults(Defaults.V0_6));
+        assertRefused("operator", "printable", () -> Operator.named("pages\n").defaults(Defaults.V0_6));
     }
 
     @ParameterizedTest

@@ -74,7 +74,7 @@ public final class CacheOperator {
 
     static Operator operator() {
         return Operator.named("cache-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND).printerColumn("Ready", ".status.ready", "integer"))
                 .controller(Controller.of(KIND).owns(V1Deployment.class).reconcile(CacheOperator::reconcile));
     }

@@ -78,7 +78,7 @@ final class DatabaseOperator {
                 // endregion
                 .reconcile(DatabaseOperator::reconcile);
         return Operator.named("database-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(DATABASE))
                 .controller(controller);
     }

@@ -16,7 +16,7 @@ public final class PortalOperator {
     // region portal-operator
     static Operator operator(Tenants tenants) {
         return Operator.named(NAME)
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(PortalApi.PORTAL_CRD.release("1.0.0"))
                 .crd(PortalApi.TENANT_CRD.release("1.0.0"))
                 .controller(PortalReconciler.controller())

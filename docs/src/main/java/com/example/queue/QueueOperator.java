@@ -104,7 +104,7 @@ final class QueueOperator {
 
     static Operator operator(Supplier<String> broker) {
         return Operator.named("queue-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(QUEUE))
                 .controller(Controller.of(QUEUE)
                         .owns(V1Secret.class)

@@ -64,7 +64,7 @@ final class RemoteLoginOperator {
                 .reconcile(RemoteLoginOperator::reconcile);
         // endregion
         return Operator.named("remote-login-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(LOGIN))
                 .controller(controller);
     }

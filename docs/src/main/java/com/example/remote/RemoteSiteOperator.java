@@ -90,7 +90,7 @@ final class RemoteSiteOperator {
                 .keptIf(site -> site.meta().annotations().containsKey("example.com/cluster-is-gone"));
         // endregion
         return Operator.named("remote-site-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SITE))
                 .controller(Controller.of(SITE).manages(clusters).reconcile(RemoteSiteOperator::reconcile));
     }

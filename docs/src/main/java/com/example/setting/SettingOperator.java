@@ -95,7 +95,7 @@ public final class SettingOperator {
     static Operator operator() {
         var labelled = Selection.of(V1Pod.class).withLabel("example.com/settings");
         return Operator.named("setting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SETTING))
                 .leaderElection(LeaderElection.lease("setting-operator"))
                 .options(ControllerOptions.of(SETTING).podClientMay("exec", "log"))

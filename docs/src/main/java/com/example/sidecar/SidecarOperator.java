@@ -80,7 +80,7 @@ public final class SidecarOperator {
     // region operator
     static Operator operator() {
         return Operator.named("sidecar-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .leaderElection(LeaderElection.lease("sidecar-operator"))
                 .webhookServer(ConversionServer.behindService("sidecar-operator"))
                 .admission(WEBHOOK)

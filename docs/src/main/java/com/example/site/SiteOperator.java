@@ -190,7 +190,7 @@ public final class SiteOperator {
     // region operator
     static Operator operator(Dns dns) {
         return Operator.named("site-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SITE)
                         .printerColumn("Host", ".spec.host")
                         .printerColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status"))

@@ -78,7 +78,7 @@ final class StreamOperator {
 
     static Operator operator(AdmissionWebhook<StreamSpec> webhook) {
         return Operator.named("stream-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(STREAM).spoke(CrdVersion.of(OLD)))
                 .controller(Controller.of(STREAM)
                         .reconcile(seen -> Plan.of(new StreamStatus(seen.spec().shards()))))

@@ -68,7 +68,7 @@ final class WikiOperator {
         var options = ControllerOptions.of(WIKI).plansMay(V1PersistentVolumeClaim.class, "patch");
         // endregion
         return Operator.named("wiki-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(WIKI))
                 .controller(controller)
                 .options(options);

@@ -66,7 +66,7 @@ final class Definitions {
     // region a-policy
     static Operator registering() {
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(DEFINITION)
                 .crdPolicy(CrdPolicy.APPLY);
     }
@@ -101,7 +101,7 @@ final class Definitions {
     // region migrate-under-check
     static Operator installedByHelm() {
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(DEPRECATED.migratingStorage())
                 .crdPolicy(CrdPolicy.CHECK);
     }

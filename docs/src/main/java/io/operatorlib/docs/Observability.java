@@ -27,7 +27,7 @@ final class Observability {
 
     static Operator measured() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(Controller.of(GREETING)
                         .owns(V1ConfigMap.class)

@@ -40,7 +40,7 @@ final class OldVersion {
     static Operator adding() {
         var conversion = Conversion.hub(OLD).spoke(GreetingOperator.GREETING, OldVersion::fromHub, OldVersion::toHub);
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(OLD)
                         .revision(2)
                         .spoke(CrdVersion.of(GreetingOperator.GREETING).unserved()))
@@ -52,7 +52,7 @@ final class OldVersion {
     // region converting-operator
     static Operator converting() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GreetingOperator.GREETING).revision(3).spoke(CrdVersion.of(OLD)))
                 .webhookServer(
                         ConversionServer.behindService("greeting-operator").converting(CONVERSION));

@@ -114,7 +114,7 @@ class BesideJosdkIT {
             Json.object(file.json(), "spec").getAsJsonArray("versions").remove(0);
             Json.object(file.json(), "spec").remove("conversion");
             versions = Operator.named("shop-versions")
-                    .defaults(Defaults.V0_4)
+                    .defaults(Defaults.V0_6)
                     .crd(Crd.fromManifest(file.json().toString(), ShopVersions.V2)
                             .revision(5))
                     .withoutHttpServer()

@@ -63,7 +63,7 @@ final class Recipes {
                 .addResourcesItem("pods/resize")
                 .verbs(List.of("get", "patch"));
         return Operator.named("worker-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(WORKER))
                 .installation(Installation.defaults().grant(read).grant(write))
                 .controller(Controller.of(WORKER)

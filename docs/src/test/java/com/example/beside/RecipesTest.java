@@ -50,7 +50,7 @@ class RecipesTest {
             var cluster = SimCluster.running(
                     sim,
                     ports -> Operator.named("workers")
-                            .defaults(Defaults.V0_4)
+                            .defaults(Defaults.V0_6)
                             .crd(Crd.hub(Recipes.WORKER))
                             .controller(Controller.of(Recipes.WORKER)
                                     .handles(

@@ -32,7 +32,7 @@ final class ShopVersions {
     static RunningOperator serve(Crd crd, ConversionServer server, OperatorEnvironment environment)
             throws InterruptedException {
         RunningOperator running = Operator.named("shop-versions")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(crd)
                 .webhookServer(server.converting(CONVERSION))
                 .leaderElection(LeaderElection.lease("shop-versions"))

@@ -43,7 +43,7 @@ final class BlogOperator {
 
     static Operator operator() {
         return Operator.named("blog-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(CRD)
                 .controller(Controller.of(BLOG)
                         .owns(V1Deployment.class)

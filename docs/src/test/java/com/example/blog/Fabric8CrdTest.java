@@ -189,7 +189,7 @@ class Fabric8CrdTest {
                      "template": {"spec": {"containers": [{"resources": {"limits": {"memory": "1024Mi"}}}]}}}""");
             var read = new AtomicReference<ForumSpec>();
             var operator = Operator.named("forums")
-                    .defaults(Defaults.V0_4)
+                    .defaults(Defaults.V0_6)
                     .crd(crd)
                     .controller(Controller.of(FORUM).reconcile(seen -> {
                         read.set(seen.spec());

@@ -19,7 +19,7 @@ class CacheOperatorTest {
                 .storage(new CacheSpec.Storage.VolumeClaim("data"))
                 .build();
         var seen = Observed.of(CacheOperator.KIND, "default", "sessions", spec)
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .owned(V1Deployment.class, List.of())
                 .build();
 

@@ -75,7 +75,7 @@ final class BackendOperator {
                 .interval(interval)
                 .listingDelay(listingDelay);
         return Operator.named("backend-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(BACKEND))
                 .controller(Controller.of(BACKEND).manages(aws).reconcile(BackendOperator::reconcile));
     }

@@ -52,7 +52,7 @@ class DatabaseOperatorTest {
         var login =
                 new V1Secret().metadata(new V1ObjectMeta().name("shop-login").uid("1"));
         return Observed.of(DATABASE, "default", "shop", SPEC)
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .owned(V1Secret.class, List.of(login));
     }
 

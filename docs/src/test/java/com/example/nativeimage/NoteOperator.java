@@ -43,7 +43,7 @@ final class NoteOperator {
 
     static Operator operator() {
         return Operator.named("note-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(NOTE))
                 .controller(Controller.of(NOTE).owns(V1ConfigMap.class).reconcile(NoteOperator::reconcile));
     }

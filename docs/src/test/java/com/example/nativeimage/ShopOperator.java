@@ -136,7 +136,7 @@ final class ShopOperator {
                         old -> new ShopSpec(old.large() ? Tier.LARGE : Tier.SMALL, null, List.of(), null, null),
                         hub -> new OldSpec(hub.tier() == Tier.LARGE));
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SHOP).spoke(CrdVersion.of(OLD)))
                 .leaderElection(LeaderElection.lease("shop"))
                 .webhookServer(ConversionServer.behindService("shop-operator").converting(conversion))

@@ -82,7 +82,7 @@ final class LongCommands {
 
     private Operator operator() {
         return Operator.named("workers")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(WORKER))
                 .leaderElection(LeaderElection.lease("workers").namespace("default"))
                 .controller(Controller.of(WORKER)

@@ -64,7 +64,7 @@ class ProtocolInvariantTest {
                         .runOnce("put", "1", new SettingOperator.Put("color", 1)));
 
         assertThatThrownBy(() -> play(() -> Operator.named("blind")
-                        .defaults(Defaults.V0_4)
+                        .defaults(Defaults.V0_6)
                         .crd(Crd.hub(SETTING))
                         .options(ControllerOptions.of(SETTING).podClientMay("exec"))
                         .controller(blind)))

@@ -146,7 +146,7 @@ class SidecarOperatorIT {
 
     private static void checkSecondInjector(KubeApi api, PodUser user) throws Exception {
         RunningOperator running = Operator.named("z-mesh")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .withoutHttpServer()
                 .webhookServer(ConversionServer.at(RealServers.findWebhookUrl(), "mesh"))
                 .admission(Injectors.MESH)
@@ -163,7 +163,7 @@ class SidecarOperatorIT {
         var guarded = new GuardedConfigMaps(user);
         guarded.create();
         RunningOperator running = Operator.named("guard")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .withoutHttpServer()
                 .webhookServer(ConversionServer.at(RealServers.findWebhookUrl(), "guard"))
                 .admission(GuardedConfigMaps.WEBHOOK)

@@ -143,7 +143,7 @@ class SidecarOperatorTest {
         var scenario = ChaosScenario.ofOperator(
                         "injector",
                         () -> Operator.named("injector")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .webhookServer(ConversionServer.behindService("injector"))
                                 .admission(webhook))
                 .given(PodUser.SETTINGS)

@@ -33,7 +33,7 @@ class BannerAgentTest {
 
     private static V1ConfigMap planned() {
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .build();
         var plan = BannerExamples.configure(seen, Plan.of(new SiteStatus(0)));
         return (V1ConfigMap) ((Step.Apply) plan.steps().get(0)).object();
@@ -79,7 +79,7 @@ class BannerAgentTest {
     void theControllerAsksTheAgentsOfTheSite() throws Exception {
         var controller = BannerExamples.withAgents(Controller.of(SiteOperator.SITE), new Agents(BannerAgent.PORT));
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .build();
         var banners = (Banners) controller.observations().get(0).source().observe(seen);
         assertThat(banners.states()).isEmpty();

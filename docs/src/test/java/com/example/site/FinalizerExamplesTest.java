@@ -46,7 +46,7 @@ class FinalizerExamplesTest {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("site-operator")
-                        .defaults(Defaults.V0_4)
+                        .defaults(Defaults.V0_6)
                         .crd(Crd.hub(SITE))
                         .controller(release));
         for (String name : names) {

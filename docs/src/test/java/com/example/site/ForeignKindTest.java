@@ -41,7 +41,7 @@ class ForeignKindTest {
 
     private static Operator operator() {
         return Operator.named("domains")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(DOMAIN))
                 .controller(Controller.of(DOMAIN).owns(CERTIFICATE).reconcile(ForeignKindTest::reconcile));
     }
@@ -50,7 +50,7 @@ class ForeignKindTest {
     void aDomainIsSecuredByAStandInForCertManager(Chaos chaos) {
         // region foreign-test
         var certManager = Operator.named("cert-manager")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .controller(Controller.of(CERTIFICATE)
                         .reconcile(seen -> Plan.of(new CertificateStatus("2031-01-01T00:00:00Z"))));
         var scenario = ChaosScenario.ofOperator("domain", ForeignKindTest::operator)

@@ -24,7 +24,7 @@ class SiteReconcilerTest {
     /** A new Site whose ConfigMap exists. */
     private static Observed.Builder<SiteSpec, SiteStatus> site() {
         return Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", HOST, 2))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .watched(V1ConfigMap.class, List.of(new V1ConfigMap().data(Map.of("index.html", "Hello"))));
     }
 

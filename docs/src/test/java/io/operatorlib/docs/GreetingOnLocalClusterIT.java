@@ -65,7 +65,7 @@ class GreetingOnLocalClusterIT {
                 .namespace("default")
                 .converting(CONVERSION);
         var running = Operator.named("greeting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING).spoke(CrdVersion.of(OLD)))
                 .controller(Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingOperator::reconcile))
                 .webhookServer(webhook)

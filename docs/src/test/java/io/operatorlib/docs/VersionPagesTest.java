@@ -77,7 +77,7 @@ class VersionPagesTest {
     }
 
     private static Operator with(Crd crd) {
-        return Operator.named("operator").defaults(Defaults.V0_4).crd(crd);
+        return Operator.named("operator").defaults(Defaults.V0_6).crd(crd);
     }
 
     private void verify(Operator operator) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * try (var etcd = new JetcdEtcd()) {
- *     EtcdOperator.create(etcd).defaults(Defaults.V0_4).run();
+ *     EtcdOperator.create(etcd).defaults(Defaults.V0_6).run();
  * }
  * }</pre>
  *
@@ -100,7 +100,7 @@ public final class EtcdOperator {
                         OperatorImage.of(System.getenv()),
                         /* readsNodes= */ namespaces.isEmpty(),
                         !v1beta2.equals("false"))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .leaderElection(ELECTION)
                 .namespaces(namespaces)
                 .skipForbiddenNamespaces();
@@ -109,7 +109,7 @@ public final class EtcdOperator {
     /** The definition for the manifest and the chart. The installation grants what depends on the pod and its namespaces. */
     static Operator installable(Etcd etcd, Installation installation) {
         return create(etcd, OperatorImage.of(Map.of()), /* readsNodes= */ false, /* servesV1beta2= */ true)
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .leaderElection(ELECTION)
                 .installation(installation);
     }

@@ -42,7 +42,7 @@ class GreetingSimulationTest {
 
     private static void operator(SimPorts ports) {
         Operator.named("greeting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(
                         Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingSimulationTest::reconcile))

@@ -71,7 +71,7 @@ public final class PostgresOperator {
                 (addresses, revision) -> new Instances(agents.ask(addresses, revision, InstanceState.class)),
                 token -> (addresses, revision) ->
                         new Instances(agents.ask(addresses, revision, InstanceState.class, token)));
-        installed(poller).defaults(Defaults.V0_4).run(args);
+        installed(poller).defaults(Defaults.V0_6).run(args);
     }
 
     static Controller<ClusterSpec, PostgresStatus> controller(InstancePoller instances) {

@@ -29,7 +29,7 @@ class InstancePodTest {
     private static Observed.Builder<ClusterSpec, PostgresStatus> observation(ClusterSpec spec, V1Pod... pods) {
         var meta = new Meta("default", "db", "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
         return Observed.of(PostgresCluster.WHOLE, new Resource<>(meta, spec, (PostgresStatus) null))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .owned(V1Secret.class, List.of())
                 .owned(V1PersistentVolumeClaim.class, List.of())
                 .owned(V1Pod.class, List.of(pods));

@@ -15,7 +15,7 @@ public final class Operators {
 
     /** @param instances returns the client for a token, which is empty for none */
     public static Operator create(Function<String, Asking> instances) {
-        return PostgresOperator.create(poller(instances)).defaults(Defaults.V0_4);
+        return PostgresOperator.create(poller(instances)).defaults(Defaults.V0_6);
     }
 
     private static InstancePoller poller(Function<String, Asking> instances) {
@@ -25,7 +25,7 @@ public final class Operators {
     /** With both versions of the resource; the API server calls the conversion within this JVM. */
     public static Operator withBothVersions(Function<String, Asking> instances) {
         return Operator.named("postgres-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(PostgresCluster.CRD.convertedBy(ConversionWebhook.url("https://webhook.invalid/convert")))
                 .controller(PostgresOperator.controller(poller(instances)))
                 .options(ControllerOptions.of(PostgresCluster.WHOLE).expectsFailedPolls());

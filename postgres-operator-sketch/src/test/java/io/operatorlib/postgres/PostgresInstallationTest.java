@@ -17,14 +17,14 @@ class PostgresInstallationTest {
     void aChangedSchemaHasANewRevision() {
         CrdRevisions.verify(
                 PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
-                        .defaults(Defaults.V0_4),
+                        .defaults(Defaults.V0_6),
                 Path.of("crd-revisions.txt"));
     }
 
     @Test
     void theShippedManifestIsTheGeneratedOne() throws IOException {
         String generated = PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .installManifest("--replicas=1", "--skip-crds");
         if (Boolean.getBoolean("manifest.write")) {
             Files.writeString(SHIPPED, generated);

@@ -34,7 +34,7 @@ class PostgresReconcilerTest {
 
     private static Observed.Builder<ClusterSpec, PostgresStatus> seen(ClusterSpec spec) {
         return Observed.of(PostgresCluster.WHOLE, new Resource<>(META, spec, (PostgresStatus) null))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .owned(V1Pod.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
                 .owned(V1Secret.class, List.of())
@@ -150,7 +150,7 @@ class PostgresReconcilerTest {
             var resource = new Resource<>(meta, spec(null, null), (PostgresStatus) null);
             var plan = new PostgresReconciler(true)
                     .reconcile(Observed.of(PostgresCluster.WHOLE, resource)
-                            .defaults(Defaults.V0_4)
+                            .defaults(Defaults.V0_6)
                             .build());
             assertThat(plan.steps()).isEmpty();
             assertThat(condition(plan, "SpecAccepted").message()).contains("metadata.name");

@@ -52,7 +52,7 @@ class StoredClustersTest {
         var cluster =
                 Codec.SHARED.resource(PostgresCluster.WHOLE, read("postgres-default-image.yaml", "PostgresCluster"));
         var seen = Observed.of(PostgresCluster.WHOLE, cluster)
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .owned(V1Pod.class, List.of())
                 .build();
 

@@ -96,7 +96,7 @@ public final class TestCluster {
 
     private void runOperator() {
         kubernetes.operator(
-                program((etcd, name) -> EtcdOperator.ofClusters(etcd).defaults(Defaults.V0_4)));
+                program((etcd, name) -> EtcdOperator.ofClusters(etcd).defaults(Defaults.V0_6)));
     }
 
     /** A cluster with all versions of the custom resources, and their conversion webhook. */
@@ -115,7 +115,7 @@ public final class TestCluster {
                 NODE,
                 test -> test.kubernetes.operator(ports -> EtcdOperator.ofClusters(
                                 new ModelEtcdClient(test.model, ports))
-                        .defaults(Defaults.V0_4)
+                        .defaults(Defaults.V0_6)
                         .start(OperatorEnvironment.of(ports.kubeApi(), new FixedRandom(ports.scheduler()))
                                 .tracing(ports.environment().tracing()))));
     }
@@ -130,7 +130,7 @@ public final class TestCluster {
         return of(
                 sim,
                 role,
-                etcd -> EtcdOperator.ofClusters(deception.apply(etcd)).defaults(Defaults.V0_4));
+                etcd -> EtcdOperator.ofClusters(deception.apply(etcd)).defaults(Defaults.V0_6));
     }
 
     public static TestCluster of(Sim sim, InstallManifestRbac role, Function<Etcd, Operator> operator) {

@@ -44,7 +44,7 @@ class InstalledOperatorTest {
 
     private static Operator operator(ConversionServer server) {
         return Operator.named("notes")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(NOTE).spoke(CrdVersion.of(OLD)))
                 .leaderElection(LeaderElection.lease("notes"))
                 .webhookServer(server.converting(Conversion.hub(NOTE)

@@ -28,7 +28,7 @@ class MissingInputsTest {
     /** Its poll and its action always throw. */
     private static Operator operator(SimPorts ports) {
         return Operator.named("topics")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(TOPIC))
                 .controller(Controller.of(TOPIC)
                         .reads(

@@ -78,7 +78,7 @@ final class Bulletin implements AutoCloseable {
 
     static Operator operator(String namespace) {
         return Operator.named("bulletins")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .namespaces(List.of(namespace))
                 .controller(Controller.of(KIND)
                         .owns(V1ConfigMap.class)

@@ -87,7 +87,7 @@ final class ShopOperator {
                 .plainStatus()
                 .adoptFieldsOf("shopreconciler", "fabric8", "fabric8-kubernetes-client");
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(CRD)
                 .controller(controller)
                 .options(options)

@@ -83,7 +83,7 @@ class ShopPlanTest {
                 .plansMay(SHOP, "patch")
                 .adoptFieldsOf("shopreconciler", "fabric8");
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .controller(controller)
                 .options(options);
     }

@@ -169,7 +169,7 @@ class Fabric8Test {
     @Test
     void aDeploymentBecomesARolloutAndLosesNoField() {
         var seen = Observed.of(CLIENT, "default", "a", new ClientSpec("default", "b"))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .build();
         Deployment model = FABRIC8.unmarshal("""
                 {"metadata": {"name": "a"}, "spec": {"strategy": {"rollingUpdate": {"maxSurge": "25%", "maxUnavailable": 1}},
@@ -299,7 +299,7 @@ class Fabric8Test {
         cluster.serve(CLIENT);
         cluster.create(CLIENT, "a", new ClientSpec("default", "b"));
         cluster.operator(ports -> Operator.named("clients")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .controller(controller)
                 .start(ports.environment()));
         return cluster;

@@ -59,7 +59,7 @@ class OperatorApplicationTest {
                 "--output=" + file,
                 "--pages.image=pages:1.0",
                 "--operatorlib.name=pages",
-                "--operatorlib.defaults=V0_4",
+                "--operatorlib.defaults=V0_6",
                 "--operatorlib.leader-election=true");
 
         assertThat(file)

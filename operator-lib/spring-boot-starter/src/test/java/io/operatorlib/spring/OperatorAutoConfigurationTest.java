@@ -80,7 +80,7 @@ class OperatorAutoConfigurationTest {
     private final ApplicationContextRunner withoutDefaults = new ApplicationContextRunner()
             .withConfiguration(
                     AutoConfigurations.of(OperatorAutoConfiguration.class, OperatorHealthAutoConfiguration.class));
-    private final ApplicationContextRunner runner = withoutDefaults.withPropertyValues("operatorlib.defaults=V0_4");
+    private final ApplicationContextRunner runner = withoutDefaults.withPropertyValues("operatorlib.defaults=V0_6");
 
     @Test
     @SuppressWarnings("deprecation") // a finalizer in the form of 0.2

@@ -24,7 +24,7 @@ class ChildrenTest {
                 return Codec.SHARED.decode(V1ConfigMap.class, child.text());
             });
     private final Observed<String, String> seen = Observed.of(APP, "default", "app", "")
-            .defaults(Defaults.V0_4)
+            .defaults(Defaults.V0_6)
             .owned(V1ConfigMap.class, children)
             .build();
 

@@ -26,7 +26,7 @@ public final class OperatorByName {
                     addresses.keySet().forEach(name -> hosts.put(name, host(name)));
                     return new Instances(agents.ask(hosts, revision, InstanceState.class));
                 })
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .run(args);
     }
 

@@ -82,7 +82,7 @@ final class TestCluster {
                     var asking = instances.asking(ports);
                     var operator = tokens.getAsBoolean()
                             ? Operators.create(asking)
-                            : PostgresOperator.create(asking.apply("")).defaults(Defaults.V0_4);
+                            : PostgresOperator.create(asking.apply("")).defaults(Defaults.V0_6);
                     operator.start(ports.environment());
                 }));
     }

@@ -31,7 +31,7 @@ public final class GreetingOperator {
 
     static Operator operator() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingOperator::reconcile));
     }

@@ -24,7 +24,7 @@ class Greetings {
             return Plan.of(new Status(text.length())).apply(page);
         });
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(kind))
                 .controller(controller);
     }

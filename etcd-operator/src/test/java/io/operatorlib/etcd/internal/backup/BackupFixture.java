@@ -91,7 +91,7 @@ final class BackupFixture {
     Observed<BackupSpec, BackupStatus> seen() {
         var meta = new Meta("ns", "nightly", "uid-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
         return Observed.of(BackupSpec.KIND, new Resource<>(meta, new Gson().fromJson(spec, BackupSpec.class), status))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .owned(V1CronJob.class, cronJobs)
                 .owned(V1ServiceAccount.class, List.of())
                 .owned(V1ConfigMap.class, List.of())

@@ -140,7 +140,7 @@ final class StoredObjects {
     <S, T> Observed.Builder<S, T> observe(Controller<S, T> controller, JsonObject object) {
         Resource<S, T> resource = Codec.SHARED.resource(controller.kind(), object);
         var seen =
-                Observed.of(controller.kind(), resource).defaults(Defaults.V0_4).now(now);
+                Observed.of(controller.kind(), resource).defaults(Defaults.V0_6).now(now);
         controller.owned().forEach(selection -> addOwned(seen, selection, Json.uid(object)));
         controller.watched().forEach(watched -> addWatched(seen, watched, resource));
         return seen;

@@ -96,7 +96,7 @@ final class RestoreReconcilerTest {
     private Observed<RestoreSpec, RestoreStatus> seen() {
         var meta = new Meta("ns", name, "uid", "1", 1, Map.of(), annotations, List.of(), List.of(), NOW, null);
         return Observed.of(RestoreSpec.KIND, new Resource<RestoreSpec, RestoreStatus>(meta, spec, status))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .owned(RestoreRequest.class, requests)
                 .watched(RestoredCluster.class, clusters)
                 .watched(Progress.class, progress)

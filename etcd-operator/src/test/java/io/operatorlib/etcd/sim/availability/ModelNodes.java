@@ -47,7 +47,7 @@ final class ModelNodes {
                         TestCluster.shippedRole(),
                         TestCluster.NODE.binds(false),
                         etcd -> Operator.named("etcd-operator")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .crd(CustomResources.CLUSTERS_TODAY)
                                 .controller(Controllers.clusters(etcd, OperatorImage.of(Map.of()), readsNodes))
                                 .options(Controllers.CLUSTER_OPTIONS))

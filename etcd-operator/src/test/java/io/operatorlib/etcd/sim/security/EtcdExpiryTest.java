@@ -120,7 +120,7 @@ class EtcdExpiryTest {
                             sim,
                             role,
                             etcd -> Operator.named("etcd-operator")
-                                    .defaults(Defaults.V0_4)
+                                    .defaults(Defaults.V0_6)
                                     .crd(CustomResources.CLUSTERS_TODAY)
                                     .controller(Controllers.clusters(etcd).reconcile(this::plan))
                                     .options(ControllerOptions.of(ClusterSpec.KIND)

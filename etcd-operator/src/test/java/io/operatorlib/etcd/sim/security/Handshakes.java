@@ -44,7 +44,7 @@ final class Handshakes {
         cluster = TestCluster.of(
                         sim,
                         TestCluster.shippedRole(),
-                        etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)).defaults(Defaults.V0_4))
+                        etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)).defaults(Defaults.V0_6))
                 .withBudgets();
         cluster.kubernetes()
                 .server()

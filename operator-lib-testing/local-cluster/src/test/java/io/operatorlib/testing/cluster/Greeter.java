@@ -22,7 +22,7 @@ final class Greeter {
 
     public static void main(String[] arguments) {
         Operator.named("greeter")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(Controller.of(GREETING)
                         .owns(V1ConfigMap.class)

@@ -62,7 +62,7 @@ class SandboxOperatorTest {
 
     private static Operator operator(Release release) {
         var operator = Operator.named("sandbox")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SANDBOX))
                 .controller(Controller.of(SANDBOX)
                         .owns(V1Namespace.class)

@@ -52,7 +52,7 @@ class SimulatedStorageTest {
         return ChaosScenario.of(
                         "disk",
                         ports -> Operator.named("disks")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(KIND))
                                 .controller(Controller.of(KIND)
                                         .owns(V1PersistentVolumeClaim.class)

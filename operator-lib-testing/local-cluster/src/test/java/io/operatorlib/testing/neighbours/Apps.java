@@ -65,7 +65,7 @@ final class Apps {
     }
 
     static Operator operator(Controller<Spec, Status> controller) {
-        return Operator.named("apps").defaults(Defaults.V0_4).crd(Crd.hub(KIND)).controller(controller);
+        return Operator.named("apps").defaults(Defaults.V0_6).crd(Crd.hub(KIND)).controller(controller);
     }
 
     /** The expectation is about the status only: the checks of the neighbours must find the rest. */

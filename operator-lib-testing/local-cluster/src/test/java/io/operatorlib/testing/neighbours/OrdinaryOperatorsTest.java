@@ -249,7 +249,7 @@ class OrdinaryOperatorsTest {
         return ChaosScenario.of(
                         "sets a readiness gate",
                         ports -> Operator.named("gates")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .controller(Controller.of(pods)
                                         .reconcile(seen -> Plan.<V1PodStatus>withoutStatus()
                                                 .condition(Condition.of(

@@ -45,7 +45,7 @@ final class Stores {
     private Stores() {}
 
     static ChaosScenario<SimCluster> scenario(Reconciler<Spec, Status> reconciler) {
-        return scenario(Defaults.V0_4, () -> reconciler);
+        return scenario(Defaults.V0_6, () -> reconciler);
     }
 
     /** The expectation is about the status only: the checks of the user actions must find the rest. */

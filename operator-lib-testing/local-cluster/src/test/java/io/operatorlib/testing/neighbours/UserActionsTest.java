@@ -70,7 +70,7 @@ class UserActionsTest {
         assertFound(
                 UserAction.OFF_AND_ON,
                 "jobs.batch default/books-fill does not run again",
-                sound -> scenario(sound ? Defaults.V0_4 : Defaults.V0_2, () -> Stores::withSearch));
+                sound -> scenario(sound ? Defaults.V0_6 : Defaults.V0_2, () -> Stores::withSearch));
     }
 
     @LargeOnly
@@ -254,7 +254,7 @@ class UserActionsTest {
                 UserAction.EXPORTED_COPY,
                 "the copy takes the work for the original as its own",
                 sound -> scenario(
-                        sound ? Defaults.V0_4 : Defaults.V0_2,
+                        sound ? Defaults.V0_6 : Defaults.V0_2,
                         () -> seen -> seen.remembered("registered").isPresent()
                                 ? report(seen)
                                 : report(seen).run(new Stores.Register(true)).remember("registered", "yes")));
@@ -267,7 +267,7 @@ class UserActionsTest {
         assertFound(
                 UserAction.OPERATOR_RESTART,
                 "changed configmaps default/books-settings",
-                sound -> scenario(Defaults.V0_4, () -> {
+                sound -> scenario(Defaults.V0_6, () -> {
                     String value = sound ? "fixed" : "start " + starts.incrementAndGet();
                     return seen -> report(seen).apply(settings(seen, value));
                 }));

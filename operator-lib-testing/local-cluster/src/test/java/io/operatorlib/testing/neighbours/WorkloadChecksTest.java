@@ -117,7 +117,7 @@ class WorkloadChecksTest {
         var scenario = ChaosScenario.ofOperator(
                         "agent",
                         () -> Operator.named("agents")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(AGENT))
                                 .controller(controller))
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))

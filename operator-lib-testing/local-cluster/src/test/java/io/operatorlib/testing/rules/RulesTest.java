@@ -99,7 +99,7 @@ class RulesTest {
         var scenario = ChaosScenario.ofOperator(
                         "board",
                         () -> Operator.named("boards")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(kind))
                                 .controller(Controller.of(kind).reconcile(any -> Plan.of(new Shops.Status(true)))))
                 .given(kind, "bare", new Board(Map.of()))

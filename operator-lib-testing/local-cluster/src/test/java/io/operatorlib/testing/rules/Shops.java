@@ -95,7 +95,7 @@ final class Shops {
 
     static Operator operator(Controller<Spec, Status> controller) {
         return Operator.named("shops")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SHOP))
                 .controller(controller);
     }

@@ -53,7 +53,7 @@ class ClassArchiveIT {
             // a training run must not need the ports that the operator declares
             try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 Operator.named("notes")
-                        .defaults(Defaults.V0_4)
+                        .defaults(Defaults.V0_6)
                         .crd(Crd.hub(kind))
                         .controller(Controller.of(kind)
                                 .handles(

@@ -91,7 +91,7 @@ enum ShopRelease {
         var kind = Kind.of("example.com", "v1", "Shop", spec, ShopStatus.class);
         Crd crd = Crd.hub(kind).revision(this == FIRST ? 2 : this == LOWER_REVISION ? 1 : 3);
         return Operator.named("shop")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(hasMetrics() || this == LOWER_REVISION ? crd.printerColumn("Image", ".spec.image") : crd)
                 .namespaces(this == OTHER_NAMESPACE ? List.of("other") : List.of())
                 .leaderElection(LeaderElection.lease("shop"))

@@ -104,7 +104,7 @@ class UpgradesTest {
         return ChaosScenario.ofOperator(
                         "box",
                         () -> Operator.named("box")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(hub).spoke(CrdVersion.of(spoke)))
                                 .controller(Controller.of(hub).reconcile(seen -> Plan.of(new OwnStatus(List.of())))))
                 .given("{apiVersion: example.com/" + version + ", kind: Box, metadata: {name: a}, spec: {size: 1}}");

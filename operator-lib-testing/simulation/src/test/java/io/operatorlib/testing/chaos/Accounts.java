@@ -71,7 +71,7 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
     private Operator operator() {
         var options = ControllerOptions.of(ACCOUNT);
         return Operator.named("accounts")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(ACCOUNT))
                 .controller(Controller.of(ACCOUNT)
                         .owns(V1ConfigMap.class)

@@ -238,7 +238,7 @@ record BuggyOperator(String name, boolean repaired, Body reconciler) {
 
     private Operator operator() {
         return Operator.named("zoo")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(ROOM))
                 .controller(Controller.of(ROOM).owns(V1ConfigMap.class).reconcile(reconciler.of(repaired)));
     }

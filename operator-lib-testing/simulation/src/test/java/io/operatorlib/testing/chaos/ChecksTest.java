@@ -190,7 +190,7 @@ class ChecksTest {
         return ChaosScenario.ofOperator(
                         "copy",
                         () -> Operator.named("copy")
-                                .defaults(Defaults.V0_4)
+                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(Topics.TOPIC))
                                 .controller(controller))
                 .given("""

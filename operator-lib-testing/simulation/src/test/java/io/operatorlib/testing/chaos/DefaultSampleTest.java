@@ -41,7 +41,7 @@ class DefaultSampleTest {
                                     .metadata(seen.childMeta("client").labels(labels)));
                 });
         return Operator.named("quotas")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(Topics.TOPIC))
                 .controller(controller);
     }

@@ -75,7 +75,7 @@ class MissedEventsTest {
             Function<RandomGenerator, Reconciler<RoomSpec, RoomStatus>> reconciler) {
         return ChaosScenario.of(name, ports -> {
                     var unused = Operator.named("zoo")
-                            .defaults(Defaults.V0_4)
+                            .defaults(Defaults.V0_6)
                             .crd(Crd.hub(BuggyOperator.ROOM))
                             .controller(Controller.of(BuggyOperator.ROOM)
                                     .owns(V1ConfigMap.class)

@@ -41,7 +41,7 @@ final class Shops {
 
     static Program program(Function<SimPorts, Controller<Spec, Status>> controller) {
         return ports -> Operator.named("shops")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND))
                 .controller(controller.apply(ports))
                 .start(ports.environment());

@@ -93,7 +93,7 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
     private Operator operator() {
         var created = new HashSet<String>();
         return Operator.named("topics")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(TOPIC))
                 .controller(Controller.of(TOPIC)
                         .owns(V1ConfigMap.class)

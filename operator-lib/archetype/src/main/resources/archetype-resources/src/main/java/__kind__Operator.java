@@ -40,7 +40,7 @@ public final class ${kind}Operator {
 
     static Operator operator() {
         return Operator.named("${artifactId}")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND))
                 .controller(Controller.of(KIND).owns(V1ConfigMap.class).reconcile(${kind}Operator::reconcile));
     }

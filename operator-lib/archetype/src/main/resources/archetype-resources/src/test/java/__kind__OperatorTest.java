@@ -19,7 +19,7 @@ class ${kind}OperatorTest {
     @Test
     void plansAPageWithTheTitle() {
         var seen = Observed.of(${kind}Operator.KIND, "default", "hello", new ${kind}Spec("Q&A", "Is 1 < 2?"))
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .build();
         var planned = PlannedSteps.of(${kind}Operator.reconcile(seen));
         var page = planned.objects(V1ConfigMap.class).get(0).getData().get("index.html");

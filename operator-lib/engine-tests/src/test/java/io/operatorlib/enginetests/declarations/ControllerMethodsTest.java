@@ -98,7 +98,7 @@ class ControllerMethodsTest {
     private static List<String> run(String name, UnaryOperator<Controller<Spec, Status>> change) {
         Multiset<String> happened = TreeMultiset.create();
         Operator operator = Operator.named("shops")
-                .defaults(name.equals(ControllerCases.FORMER_FINALIZER) ? Defaults.V0_2 : Defaults.V0_4)
+                .defaults(name.equals(ControllerCases.FORMER_FINALIZER) ? Defaults.V0_2 : Defaults.V0_6)
                 .crd(Crd.hub(SHOP))
                 .controller(change.apply(ControllerCases.create(happened::add).get(name)));
         var lines = new ArrayList<String>();

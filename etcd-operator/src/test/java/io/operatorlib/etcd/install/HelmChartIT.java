@@ -209,17 +209,7 @@ final class HelmChartIT {
                  affinity: null, tolerations: null, env: null, podSecurityContext: null, priorityClassName: null}
                 """)) {
             var expected = renderWithoutContents(helm, released(Releases.last(), "chart"), values);
-            expected.forEach(HelmChartIT::addSyncOption);
             assertThat(renderWithoutContents(helm, CHART, values)).containsAll(expected);
-        }
-    }
-
-    /** The correction since 0.4.0, as in {@code tools/compatibility/corrections.txt}. */
-    private static void addSyncOption(JsonObject object) {
-        if (Json.text(object, "metadata", "name").matches("etcd-(deletion-protection|volume-retention)")) {
-            JsonObject annotations = Json.object(object, "metadata", "annotations");
-            annotations.addProperty("argocd.argoproj.io/sync-options", "Delete=false");
-            Json.object(object, "metadata").add("annotations", annotations);
         }
     }
 

@@ -97,7 +97,9 @@ final class RecordAdapters implements TypeAdapterFactory {
         @Nullable
         Object read(JsonReader in) throws IOException {
             try {
-                return fixed(adapter.read(in));
+                Object value = adapter.read(in);
+                WrappedNumbers.release(value);
+                return fixed(value);
             } catch (CodecException e) {
                 throw e;
             } catch (RuntimeException e) {

@@ -14,7 +14,9 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +26,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> A tree with a large number is read once more, from a copy whose numbers notice how they are narrowed. That covers every adapter,
  * also those of {@code IntOrString} and Immutables. Gson reads a {@code byte} or a {@code short} as an {@code int}, so these have an adapter here.
+ * A record's component that is itself a tree keeps its numbers whole, so they are {@linkplain #release released} before the constructor gets them.
  *
  * <p><b>Limits.</b> A {@code byte} or a {@code short} is not checked as a key, as a text, or in a class that Immutables or fabric8 reads.
+ * A tree in a class that is no record is not released.
  */
 final class WrappedNumbers implements TypeAdapterFactory {
     private static final Set<Class<?>> BYTES = Set.of(byte.class, Byte.class);
@@ -80,6 +84,26 @@ final class WrappedNumbers implements TypeAdapterFactory {
                 : json;
     }
 
+    /**
+     * Stops watching the numbers of the trees in a decoded value, also in its collections and maps. The author's code may ask such a number
+     * for its {@code int} value only to learn its width.
+     */
+    static void release(@Nullable Object decoded) {
+        if (decoded instanceof JsonPrimitive value
+                && value.isNumber()
+                && value.getAsNumber() instanceof Watched watched) {
+            watched.problems = any -> {};
+        } else if (decoded instanceof JsonObject object) {
+            release(object.asMap());
+        } else if (decoded instanceof JsonArray list) {
+            release(list.asList());
+        } else if (decoded instanceof Map<?, ?> map) {
+            release(map.values());
+        } else if (decoded instanceof Collection<?> items) {
+            items.forEach(WrappedNumbers::release);
+        }
+    }
+
     @Override
     public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
         boolean isByte = BYTES.contains(type.getRawType());
@@ -119,7 +143,7 @@ final class WrappedNumbers implements TypeAdapterFactory {
         private static final long serialVersionUID = 1;
 
         private final Number original;
-        private final transient Consumer<String> problems;
+        private transient Consumer<String> problems;
 
         Watched(Number original, Consumer<String> problems) {
             this.original = original;

@@ -3,6 +3,7 @@ package io.operatorlib.internal.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1Probe;
@@ -19,7 +20,16 @@ class WrappedNumbersTest {
         int size;
     }
 
+    /** Its constructor narrows every number of its trees, as one does that asks how wide a number is. */
+    record Probing(@Nullable Integer size, List<JsonObject> trees, Map<String, JsonElement> values) {
+        Probing {
+            trees.forEach(tree -> tree.getAsJsonArray("numbers").forEach(JsonElement::getAsInt));
+            values.values().forEach(JsonElement::getAsInt);
+        }
+    }
+
     record Spec(
+            @Nullable Probing probing,
             @Nullable Integer size,
             @Nullable Long bytes,
             @Nullable Short port,
@@ -56,6 +66,7 @@ class WrappedNumbersTest {
             {probe: {periodSeconds: 5000000000}}  | spec.probe.periodSeconds: 5000000000 does not fit into an int
             {sizes: [1, 5000000000]}              | spec.sizes[1]: 5000000000 does not fit into an int
             {limits: {a: 5000000000}}             | spec.limits.a: 5000000000 does not fit into an int
+            {probing: {values: {a: 6000000000}, size: 5000000000}} | spec.probing.size: 5000000000 does not fit into an int
             """)
     void aWholeNumberOutsideOfItsTypeIsNamed(String spec, String problem) {
         assertThatThrownBy(() -> check(spec)).isInstanceOf(CodecException.class).hasMessage(problem);
@@ -66,6 +77,7 @@ class WrappedNumbersTest {
             strings = {
                 "{size: 2147483647, sizes: [-2147483648], port: -32768, level: -128}",
                 "{bytes: 9223372036854775807, ratio: 1e300, free: {a: 5000000000}, unknown: 5000000000}",
+                "{probing: {trees: [{numbers: [5000000000]}], values: {a: 5000000000}}}",
                 "{size: 1.9, sizes: [5000000000.5]}"
             })
     void otherNumbersAndTheStatusPass(String spec) {

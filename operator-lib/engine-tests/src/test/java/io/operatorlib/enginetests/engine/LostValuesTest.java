@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -19,6 +20,7 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.PreserveUnknown;
 import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
@@ -39,6 +41,17 @@ class LostValuesTest {
 
     record Status(int bytes) {}
 
+    /** Asks whether a number fits an int, and keeps the whole number either way. */
+    record ProbingSpec(@PreserveUnknown JsonObject settings) {
+        ProbingSpec {
+            if (settings.get("retentionBytes") instanceof JsonPrimitive number) {
+                settings.addProperty("type", number.getAsInt() == number.getAsLong() ? "INT" : "LONG");
+            }
+        }
+    }
+
+    record Kept(String type, long bytes) {}
+
     private static final Kind<Spec, Status> APP = Kind.of("example.com", "v1", "App", Spec.class, Status.class);
     private static final Controller<Spec, Status> IDLE = Controller.of(APP).reconcile(seen -> Plan.withoutStatus());
     private static final String PATH = "/apis/example.com/v1/namespaces/default/apps/a";
@@ -49,6 +62,34 @@ class LostValuesTest {
     @AfterEach
     void endSimulation() {
         sim.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLargeNumberInAFreeFormTreeIsReconciledAlthoughTheConstructorReadsItAsAnInt(Defaults defaults) {
+        var kind = Kind.of("example.com", "v1", "App", ProbingSpec.class, Kept.class);
+        var controller = Controller.of(kind).reconcile(seen -> {
+            JsonObject settings = seen.spec().settings();
+            return Plan.of(new Kept(
+                    settings.get("type").getAsString(),
+                    settings.get("retentionBytes").getAsLong()));
+        });
+        var cluster = SimCluster.running(
+                sim,
+                ports -> Operator.named("apps")
+                        .defaults(defaults)
+                        .crd(Crd.hub(kind))
+                        .controller(controller));
+        sim.pass(MINUTE);
+
+        cluster.create("/apis/example.com/v1/namespaces/default/apps", """
+                {"apiVersion": "example.com/v1", "kind": "App", "metadata": {"name": "a"},
+                 "spec": {"settings": {"retentionBytes": 5000000000}}}""");
+        sim.pass(MINUTE);
+
+        assertThat(cluster.get(PATH).orElseThrow().get("status").toString())
+                .contains("\"type\":\"LONG\"", "\"bytes\":5000000000")
+                .doesNotContain("Undecodable");
     }
 
     @ParameterizedTest

@@ -24,6 +24,7 @@ import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.restore.Restoration;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.Restores;
+import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
 import io.operatorlib.etcd.legacy.ClusterConversion;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Codec;
@@ -61,6 +62,8 @@ final class StoredObjectsTest {
     private static final String WITHOUT_PODS = "0.4.0/restored.yaml.gz";
     private static final String WITHOUT_CLAIMS = "0.4.0/signed-tokens.yaml.gz";
     private static final String WITHOUT_CHILDREN = "0.4.0/clone.yaml.gz";
+    private static final String RESTORED_WITHOUT_PODS = "0.5.0/restored.yaml.gz";
+    private static final String MIGRATED_WITHOUT_PODS = "0.5.0/migrated.yaml.gz";
 
     private final JetcdEtcd unusedEtcd = new JetcdEtcd();
     private final Controller<ClusterSpec, ClusterStatus> clusters = Controllers.clusters(unusedEtcd, IMAGE);
@@ -137,6 +140,21 @@ final class StoredObjectsTest {
     }
 
     @Test
+    void theRecordedSourceOfAMigrationIsReadWhole() throws IOException {
+        String source = Json.text(
+                new StoredObjects(MIGRATED_WITHOUT_PODS)
+                        .find("ConfigMap", "db-latch")
+                        .orElseThrow(),
+                "data",
+                BootstrapRecord.RESTORE);
+
+        assertKept(
+                "restore",
+                Json.parse(source),
+                Json.parse(SeedRestore.parse(source).json()));
+    }
+
+    @Test
     void clustersThatWereExportedInTheOldVersionConvertBackWhole() throws IOException {
         var stored = new StoredObjects("0.3.0/upgraded.yaml.gz");
         var exports =
@@ -163,7 +181,14 @@ final class StoredObjectsTest {
     }
 
     static Stream<String> filesAtRest() throws IOException {
-        return listFilesExcept(DURING_UNDO, WITHOUT_SECRETS, WITHOUT_PODS, WITHOUT_CLAIMS, WITHOUT_CHILDREN);
+        return listFilesExcept(
+                DURING_UNDO,
+                WITHOUT_SECRETS,
+                WITHOUT_PODS,
+                WITHOUT_CLAIMS,
+                WITHOUT_CHILDREN,
+                RESTORED_WITHOUT_PODS,
+                MIGRATED_WITHOUT_PODS);
     }
 
     @ParameterizedTest
@@ -181,6 +206,19 @@ final class StoredObjectsTest {
 
         assertRestoresAreFinished(stored);
         assertTakenOverWithoutARestart(stored);
+    }
+
+    @Test
+    void theSelectorOfTheScaleSubresourceStaysTheSame() throws IOException {
+        var stored = new StoredObjects("0.5.0/upgraded.yaml.gz").withCertificates();
+        JsonObject cluster = stored.find("EtcdCluster", "db").orElseThrow();
+        String selector = Json.object(cluster, "status").remove("selector").getAsString();
+        var seen = stored.observeServing(clusters, cluster);
+
+        var status = Objects.requireNonNull(
+                ClusterReconciler.plan(seen, IMAGE.in(seen)).status());
+
+        assertThat(Json.text(Codec.SHARED.encode(status), "selector")).isEqualTo(selector);
     }
 
     private void assertTakenOverWithoutARestart(StoredObjects stored) {
@@ -233,7 +271,11 @@ final class StoredObjectsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"765abb2c/upgraded-and-restored.yaml.gz", "f42bc985/restored-and-undone.yaml.gz", WITHOUT_SECRETS
+            strings = {
+                "765abb2c/upgraded-and-restored.yaml.gz",
+                "f42bc985/restored-and-undone.yaml.gz",
+                WITHOUT_SECRETS,
+                RESTORED_WITHOUT_PODS
             })
     void finishedRestoresKeepTheirResultsAndAreNotRepeated(String file) throws IOException {
         assertRestoresAreFinished(new StoredObjects(file).withCertificates());
@@ -241,7 +283,7 @@ final class StoredObjectsTest {
 
     private void assertRestoresAreFinished(StoredObjects stored) {
         var cluster =
-                stored.observeServing(clusters, stored.ofKind("EtcdCluster").get(0));
+                stored.observe(clusters, stored.ofKind("EtcdCluster").get(0)).build();
         assertThat(cluster.watched(RestoreRequest.class))
                 .hasSameSizeAs(stored.ofKind("EtcdRestore"))
                 .allMatch(request ->

@@ -226,7 +226,11 @@ final class RestoredSnapshotIT {
         "0.4.0, fmt6/db, 2027-01-03T01:31:57Z, 676, 902, 100, 4a4b812b8c6b2a93",
         "0.4.0, fmt6/db, 2027-01-03T01:32:08Z, 677, 802, 0, c7ef753053efd3bb",
         "0.4.0, fmt6/db, 678, 678, 822, 0, 5b6b6c67420bfff6",
-        "0.4.0, fmt6/db, latest, 1585752316150, 902, 100, 4a4b812b8c6b2a93"
+        "0.4.0, fmt6/db, latest, 1585752316150, 902, 100, 4a4b812b8c6b2a93",
+        "0.5.0, fmt7/db, 2027-01-04T16:50:53Z, 753, 979, 100, 272a1b097ea1f82f",
+        "0.5.0, fmt7/db, 2027-01-04T16:51:04Z, 754, 879, 0, da5c8e67b128868a",
+        "0.5.0, fmt7/db, 755, 755, 899, 0, 1792302b057b831a",
+        "0.5.0, fmt7/db, latest, 1592798635550, 979, 100, 272a1b097ea1f82f"
     })
     void aContinuousBackupOfAnEarlierReleaseIsReplayedWithItsKeysAndUsers(
             String release,

@@ -96,6 +96,21 @@ class MigrateCommandTest {
         assertThat(host.expect(0, MIGRATE)).contains("snapshot of revision 2");
     }
 
+    /** The annotation is one that 0.5.0 has stored in a real cluster, with the ID and the name of this test's etcd. */
+    @Test
+    void aMigrationThatAnEarlierReleaseHasRecordedIsChecked() {
+        host.expect(0, MIGRATE);
+        host.set(CLUSTER, "metadata.annotations", Map.of("etcd.database.coreos.com/migrated-from", """
+                {"clusterId":"9","revision":3,"authRevision":1,"statefulSet":"old","rehearsal":false,"complete":true}"""));
+        old.put("/second");
+        old.put("/third");
+        assertThat(host.expect(0, MIGRATE + " --check")).contains("No client has written");
+
+        old.put("/fourth");
+
+        assertThat(host.expect(1, MIGRATE + " --check")).contains("from 3 to 4");
+    }
+
     @Test
     void aRehearsalToleratesWritesAndNeverPassesForTheMigration() {
         writeOnceThereIs("statefulsets/old");

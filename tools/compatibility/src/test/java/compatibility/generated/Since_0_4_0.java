@@ -106,16 +106,23 @@ final class Since_0_4_0 implements Consumer<Vocabulary> {
                                 "password"));
     }
 
-    private static void pollPod(ProgramRun run) {
-        var pod = new ResourceKey("default", "server");
-        run.create(
-                ProgramRun.CORE + "pods",
-                "{'metadata':{'name':'server'},'spec':{'nodeName':'node','containers':[{'name':'main','image':'app'}]}}");
-        run.cluster.patch(ProgramRun.CORE + "pods/server/status", """
+    /** A running pod whose commands print their input. */
+    static ResourceKey supplyPod(ProgramRun run) {
+        if (run.cluster.get(ProgramRun.CORE + "pods/server").isEmpty()) {
+            run.create(
+                    ProgramRun.CORE + "pods",
+                    "{'metadata':{'name':'server'},'spec':{'nodeName':'node','containers':[{'name':'main','image':'app'}]}}");
+            run.cluster.patch(ProgramRun.CORE + "pods/server/status", """
                 {"status":{"phase":"Running","containerStatuses":[{"name":"main","state":{"running":{}}}]}}""");
-        run.cluster.onExec((any, command) -> Optional.of(new CommandResult(0, command.input(), "")));
-        run.cluster.onLog((any, container) -> container + " has started");
-        run.options = run.options.podClientMay("exec", "log");
+            run.cluster.onExec((any, command) -> Optional.of(new CommandResult(0, command.input(), "")));
+            run.cluster.onLog((any, container) -> container + " has started");
+            run.options = run.options.podClientMay("exec", "log");
+        }
+        return new ResourceKey("default", "server");
+    }
+
+    private static void pollPod(ProgramRun run) {
+        ResourceKey pod = supplyPod(run);
         run.controller =
                 run.controller.pollsPods(Printed.class, Declarations.INTERVAL, Duration.ofSeconds(5), (seen, pods) -> {
                     var command = PodCommand.of(pod, "main", "cat")

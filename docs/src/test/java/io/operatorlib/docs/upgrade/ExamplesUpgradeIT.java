@@ -87,7 +87,9 @@ class ExamplesUpgradeIT {
 
     /** The releases with both examples whose stored values are migrated. */
     static List<Releases.Release> releases() {
-        return List.of(Releases.named("f42bc985"), Releases.named("0.2.0"), Releases.named("0.3.0"));
+        return Stream.of("f42bc985", "0.2.0", "0.3.0", "0.4.0")
+                .map(Releases::named)
+                .toList();
     }
 
     @ParameterizedTest
@@ -99,7 +101,9 @@ class ExamplesUpgradeIT {
         declare(PORTALS, "portal", "{'instances':2}");
         declare(TENANTS, "tenant", "{'portal':'portal','displayName':'Tenant','importFrom':'users'}");
         declare(WIKIS, "wiki", "{'metrics':true}");
-        mountClaimOfWiki();
+        if (Releases.all().indexOf(release) <= Releases.all().indexOf(Releases.named("0.4.0"))) {
+            mountClaimOfWiki();
+        }
         String controllers = "garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished";
         start("controllers.log", Servers.controllerManager(folder.resolve("kubeconfig"), controllers));
         awaitReady();

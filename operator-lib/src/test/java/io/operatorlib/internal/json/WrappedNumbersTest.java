@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1Probe;
 import io.operatorlib.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,9 @@ class WrappedNumbersTest {
     /** Its constructor narrows every number of its trees, as one does that asks how wide a number is. */
     record Probing(@Nullable Integer size, List<JsonObject> trees, Map<String, JsonElement> values) {
         Probing {
-            trees.forEach(tree -> tree.getAsJsonArray("numbers").forEach(JsonElement::getAsInt));
-            values.values().forEach(JsonElement::getAsInt);
+            var numbers = new ArrayList<>(values.values());
+            trees.forEach(tree -> numbers.addAll(tree.getAsJsonArray("numbers").asList()));
+            assertThat(numbers).allMatch(number -> number.getAsInt() != number.getAsLong());
         }
     }
 

@@ -97,7 +97,7 @@ public final class Growth {
     }
 
     private static Operator operator(Controller<?, ?> controller) {
-        return Operator.named("ours").defaults(Defaults.V0_4).controller(controller);
+        return Operator.named("ours").defaults(Defaults.V0_6).controller(controller);
     }
 
     private static void converge(Stage stage, int size, Controller<?, ?> controller) {
@@ -221,7 +221,7 @@ public final class Growth {
         var next = Kind.of(Work.GROUP, "v2", "Page", PageSpec.class, PageStatus.class);
         stage.begin();
         stage.start(Operator.named("ours")
-                .defaults(Defaults.V0_4)
+                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(next).spoke(CrdVersion.of(Ours.PAGE)).adoptExisting()));
         stage.await(() -> stage.requests() > size);
     }

@@ -50,7 +50,7 @@ public final class ManyResources {
             var reconciles = new AtomicLong();
             Path folder = Path.of(System.getProperty("folder", "."));
             Operator.named("ours")
-                    .defaults(Defaults.V0_4)
+                    .defaults(Defaults.V0_6)
                     .leaderElection(LeaderElection.lease("ours"))
                     .controller(Controller.of(Ours.PAGE)
                             .owns(V1ConfigMap.class)

@@ -49,7 +49,7 @@ public final class Soak {
 
         public static void main(String[] args) {
             Operator.named("large-pages")
-                    .defaults(Defaults.V0_4)
+                    .defaults(Defaults.V0_6)
                     .controller(Controller.of(Ours.PAGE)
                             .owns(V1ConfigMap.class)
                             .workers(Work.WORKERS)

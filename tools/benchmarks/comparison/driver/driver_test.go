@@ -63,3 +63,14 @@ func TestControlFailsBeyondFivePercent(t *testing.T) {
 		}
 	}
 }
+
+func TestTimeThatReachedItsLimitIsOnlyALowerBound(t *testing.T) {
+	var r report
+	for _, sample := range []float64{40, 60} {
+		r.add("edit", limitedTo(time.Minute), subject, sample-10)
+		r.add("edit", limitedTo(time.Minute), "go", sample)
+	}
+	if expected := "| edit | 40 s (30 to 50) | more than 50 s |\n"; !strings.HasSuffix(r.tables(), expected) {
+		t.Errorf("no %s at the end of\n%s", expected, r.tables())
+	}
+}

@@ -23,24 +23,31 @@ const (
 )
 
 // contender is a column of the tables.
-type contender struct{ name, program, form string }
+type contender struct {
+	name, program, form string
+	workers             string // in every scenario; empty for those of the scenario
+	defaults            string // a constant of operator-lib's Defaults; empty for the newest
+}
 
 var contenders = []contender{
-	{subject, "operator-lib", ""},
-	{native, "native", ""},
-	{"go", "go", "careful"},
-	{"go-predicate", "go", "predicate"},
-	{"go-apply", "go", "apply"},
-	{"josdk", "josdk", ""},
-	{"client-java", "client-java", ""},
-	{"release", "release", ""},
-	{control, "operator-lib", ""},
+	{name: subject, program: "operator-lib"},
+	{name: native, program: "native"},
+	{name: "go", program: "go", form: "careful"},
+	{name: "go-100", program: "go", form: "careful", workers: "100"},
+	{name: "go-predicate", program: "go", form: "predicate"},
+	{name: "go-apply", program: "go", form: "apply"},
+	{name: "josdk", program: "josdk"},
+	{name: "josdk-100", program: "josdk", workers: "100"},
+	{name: "client-java", program: "client-java"},
+	{name: "former-rules", program: "operator-lib", defaults: "V0_4"},
+	{name: "release", program: "release"},
+	{name: control, program: "operator-lib"},
 }
 
 var (
 	options         = flag.NewFlagSet("run", flag.ExitOnError)
 	operatorsOption = options.String("operators", strings.Replace(strings.Join(contenderNames(), ","), native+",", "", 1), "the operators; also native, which needs GRAALVM_HOME")
-	scenariosOption = options.String("scenarios", "distant,unread-status,five-children,restart,one-child,start", "the scenarios; also compiled, cold, unrelated and soak")
+	scenariosOption = options.String("scenarios", "distant,unread-status,five-children,restart,one-child,start", "the scenarios; also compiled, cold, unrelated, soak, hanging-webhook, few-seats and few-slow-seats")
 	rounds          = options.Int("rounds", 30, "the measured batches of each operator; at least 2")
 	forks           = options.Int("forks", 1, "how often each scenario runs with new processes")
 	warmUp          = options.Int("warm-up", 20, "the batches before those")

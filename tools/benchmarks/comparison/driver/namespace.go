@@ -84,34 +84,56 @@ func (n *namespace) path(resource string) string {
 
 func gadgetName(i int) string { return fmt.Sprintf("gadget-%05d", i) }
 
-func (n *namespace) await(i int, reached func(object) bool) {
-	for {
-		n.mutex.Lock()
-		gadget := n.seen[gadgetName(i)]
-		n.mutex.Unlock()
-		if reached(gadget) {
-			return
-		}
+// awaitUntil returns false if the Gadget has not reached the state at the deadline.
+func (n *namespace) awaitUntil(deadline time.Time, i int, reached func(object) bool) bool {
+	for !reached(n.lastSeen(i)) {
 		select {
 		case <-n.changed:
-		case <-time.After(patience):
-			fail("%s/%s keeps the status %+v: see the logs in %s", n.id, gadgetName(i), gadget.Status, logs)
+		case <-time.After(time.Until(deadline)):
+			return false
 		}
+	}
+	return true
+}
+
+func (n *namespace) lastSeen(i int) object {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	return n.seen[gadgetName(i)]
+}
+
+func (n *namespace) await(i int, reached func(object) bool) {
+	if !n.awaitUntil(time.Now().Add(patience), i, reached) {
+		fail("%s/%s keeps the status %+v: see the logs in %s", n.id, gadgetName(i), n.lastSeen(i).Status, logs)
+	}
+}
+
+func isReconciled(generation int) func(object) bool {
+	return func(gadget object) bool {
+		for _, c := range gadget.Status.Conditions {
+			if c.Type == "Reconciled" {
+				return c.Status == "True" && c.ObservedGeneration == generation
+			}
+		}
+		return false
 	}
 }
 
 // awaitStatus waits until the status of each Gadget says that its last spec is reconciled.
 func (n *namespace) awaitStatus() {
 	for i, generation := range n.generations {
-		n.await(i, func(gadget object) bool {
-			for _, c := range gadget.Status.Conditions {
-				if c.Type == "Reconciled" {
-					return c.Status == "True" && c.ObservedGeneration == generation
-				}
-			}
-			return false
-		})
+		n.await(i, isReconciled(generation))
 	}
+}
+
+// timeAllUpTo waits as awaitStatus does, and returns the seconds since began, or the limit if that comes first.
+func (n *namespace) timeAllUpTo(began time.Time, limit time.Duration) float64 {
+	for i, generation := range n.generations {
+		if !n.awaitUntil(began.Add(limit), i, isReconciled(generation)) {
+			return limit.Seconds()
+		}
+	}
+	return time.Since(began).Seconds()
 }
 
 func (n *namespace) create(count int) {

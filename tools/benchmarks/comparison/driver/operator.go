@@ -24,6 +24,9 @@ type operator struct {
 	kubeconfig string
 	references string // not empty if each Gadget refers to a Secret
 
+	otherNamespace string // a second namespace to watch, or empty
+	elected        bool   // whether operator-lib runs with a leader election
+
 	pid      int
 	logStart int // where the output of this process begins
 	stop     func()
@@ -61,7 +64,8 @@ func (o *operator) start() time.Time {
 	defer log.Close()
 	o.logStart = len(read(o.log()))
 	cmd := o.command()
-	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+o.kubeconfig, "POD_NAMESPACE="+o.id, "REFERENCES="+o.references)
+	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+o.kubeconfig, "POD_NAMESPACE="+o.id, "REFERENCES="+o.references,
+		"OTHER_NAMESPACE="+o.otherNamespace, "WORKERS="+o.workers, "DEFAULTS="+o.defaults, fmt.Sprint("ELECTED=", o.elected))
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	began := time.Now()

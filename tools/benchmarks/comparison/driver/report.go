@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 )
 
 // tolerance is how much two copies of one operator may differ.
@@ -17,20 +18,26 @@ type quantity struct {
 	unit       string
 	average    func([]float64) float64
 	controlled bool
+	limit      float64 // at which the measurement gives up; zero if it never does
 }
 
 var (
 	// An operator's garbage collections are its own cost, so all batches count.
-	operatorTime = quantity{" ms", mean, true}
+	operatorTime = quantity{unit: " ms", average: mean, controlled: true}
 	// The server's garbage collections hit any operator's batch, so the extremes do not count.
-	typicalTime = quantity{" ms", middleMean, true}
-	seconds     = quantity{" s", middleMean, true}
-	roundTrips  = quantity{"", middleMean, true}
-	memory      = quantity{" MiB", mean, true}
-	count       = quantity{"", mean, false}
+	typicalTime = quantity{unit: " ms", average: middleMean, controlled: true}
+	seconds     = quantity{unit: " s", average: middleMean, controlled: true}
+	roundTrips  = quantity{unit: "", average: middleMean, controlled: true}
+	memory      = quantity{unit: " MiB", average: mean, controlled: true}
+	count       = quantity{unit: "", average: mean}
 	// It tends to zero, so a ratio would mean nothing.
-	compilerTime = quantity{" ms", mean, false}
+	compilerTime = quantity{unit: " ms", average: mean}
 )
+
+// limitedTo is a time whose measurement gives up at the limit. A sample may then be only a lower bound, so it has no ratio.
+func limitedTo(limit time.Duration) quantity {
+	return quantity{unit: " s", average: mean, limit: limit.Seconds()}
+}
 
 type row struct {
 	quantity
@@ -79,14 +86,27 @@ func (r row) ratio(other string) (ratio, standardError float64) {
 	return ratio, math.Sqrt(mean(squares))
 }
 
+// formatFigure gives a limited time with the range of its samples, because no ratio shows its error.
 func (r row) formatFigure(operator string) string {
-	figure, decimals := r.average(r.Samples[operator]), 2
+	samples := r.Samples[operator]
+	text := formatNumber(r.average(samples)) + r.unit
+	switch {
+	case r.limit > 0 && slices.Max(samples) >= r.limit:
+		return "more than " + text
+	case r.limit > 0 && len(samples) > 1:
+		return fmt.Sprintf("%s (%s to %s)", text, formatNumber(slices.Min(samples)), formatNumber(slices.Max(samples)))
+	}
+	return text
+}
+
+func formatNumber(figure float64) string {
+	decimals := 2
 	if figure >= 30 || figure == 0 {
 		decimals = 0
 	} else if figure >= 3 {
 		decimals = 1
 	}
-	return fmt.Sprintf("%.*f%s", decimals, figure, r.unit)
+	return fmt.Sprintf("%.*f", decimals, figure)
 }
 
 func (r row) formatRatio(other string) string {

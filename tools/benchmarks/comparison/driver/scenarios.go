@@ -18,6 +18,9 @@ const (
 	// quiet is longer than a request takes, so an operator that rests for so long has finished its batch.
 	quiet = 30 * time.Millisecond
 
+	eightWorkers   = "8"
+	defaultWorkers = "" // each library's own number
+
 	withOneChild     = "go,josdk,client-java,release," + control
 	withFiveChildren = "go,go-predicate,go-apply,josdk,release," + control
 )
@@ -26,21 +29,25 @@ type scenario struct {
 	name      string
 	children  int
 	resources int
+	workers   string
 	others    string // the contenders beside the two forms of operator-lib
 	play      func(operators []*operator, resources int)
 }
 
 var scenarios = []scenario{
-	{"distant", 5, 100, withFiveChildren, playDistant},
-	{"unread-status", 5, 50, withFiveChildren, playUnreadStatus},
-	{"five-children", 5, 50, withFiveChildren, playFiveChildren},
-	{"restart", 5, 25, "go,go-predicate,go-apply,josdk,release", playRestart},
-	{"one-child", 1, 500, withOneChild, playOneChild},
-	{"start", 1, 0, withOneChild, playStart},
-	{"compiled", 5, 50, withFiveChildren, playCompiled},
-	{"cold", 1, 2000, "go,release", playCold},
-	{"unrelated", 1, 100, "go,release", playUnrelated},
-	{"soak", 1, 5000, "go", playSoak},
+	{"distant", 5, 100, eightWorkers, withFiveChildren, playDistant},
+	{"unread-status", 5, 50, eightWorkers, withFiveChildren, playUnreadStatus},
+	{"five-children", 5, 50, eightWorkers, withFiveChildren, playFiveChildren},
+	{"restart", 5, 25, eightWorkers, "go,go-predicate,go-apply,josdk,release", playRestart},
+	{"one-child", 1, 500, eightWorkers, withOneChild, playOneChild},
+	{"start", 1, 0, eightWorkers, withOneChild, playStart},
+	{"compiled", 5, 50, eightWorkers, withFiveChildren, playCompiled},
+	{"cold", 1, 2000, eightWorkers, "go,release", playCold},
+	{"unrelated", 1, 100, eightWorkers, "go,release", playUnrelated},
+	{"soak", 1, 5000, eightWorkers, "go", playSoak},
+	{"hanging-webhook", 1, 300, defaultWorkers, "go,go-100,josdk,josdk-100,release", playHangingWebhook},
+	{"few-seats", 1, 2000, defaultWorkers, "former-rules", playFewSeats},
+	{"few-slow-seats", 1, 2000, defaultWorkers, "former-rules", playFewSlowSeats},
 }
 
 func (s scenario) contenders() []contender {
@@ -53,6 +60,7 @@ func (s scenario) contenders() []contender {
 func (s scenario) run(fork int) {
 	var operators []*operator
 	for _, c := range s.contenders() {
+		c.workers = cmp.Or(c.workers, s.workers)
 		operators = append(operators, &operator{
 			contender: c, namespace: newNamespace(fmt.Sprint(s.name, "-", c.name, "-", fork)), children: s.children, kubeconfig: kubeconf})
 	}

@@ -74,7 +74,6 @@ public class FiveChildren {
                 .owns(V1ServiceAccount.class)
                 .owns(V1Service.class)
                 .owns(V1Deployment.class)
-                .workers(8)
                 .reconcile(FiveChildren::reconcile));
     }
 }

@@ -8,9 +8,9 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.leader.LeaderElection;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -24,8 +24,7 @@ public class GadgetOperator {
             Kind.of("bench.example.io", "v1", "Gadget", GadgetSpec.class, GadgetStatus.class);
 
     /** Whether each Gadget depends on a Secret of the same name that it does not own. */
-    static final boolean REFERENCES =
-            !System.getenv().getOrDefault("REFERENCES", "").isEmpty();
+    static final boolean REFERENCES = Settings.find("REFERENCES").isPresent();
 
     static Plan<GadgetStatus> reconcile(Observed<GadgetSpec, GadgetStatus> seen) {
         Reconciles.count();
@@ -40,7 +39,7 @@ public class GadgetOperator {
     }
 
     public static void main(String[] args) {
-        var controller = Controller.of(GADGET).owns(V1ConfigMap.class).workers(8);
+        var controller = Controller.of(GADGET).owns(V1ConfigMap.class);
         if (REFERENCES) {
             controller = controller.references(V1Secret.class, gadget -> Set.of(gadget.key()));
         }
@@ -48,11 +47,14 @@ public class GadgetOperator {
     }
 
     static void run(Controller<GadgetSpec, GadgetStatus> controller) {
-        Operator.named("gadget")
-                .defaults(Defaults.V0_4)
-                .namespaces(List.of(System.getenv("POD_NAMESPACE")))
-                .controller(controller)
-                .httpPort(0)
-                .run();
+        var operator = Operator.named("gadget")
+                .defaults(Settings.find("DEFAULTS").map(Defaults::valueOf).orElse(Defaults.V0_6))
+                .namespaces(Settings.namespaces())
+                .controller(Settings.workers().map(controller::workers).orElse(controller))
+                .httpPort(0);
+        if (Boolean.parseBoolean(System.getenv("ELECTED"))) {
+            operator = operator.leaderElection(LeaderElection.lease("gadget").namespace(System.getenv("POD_NAMESPACE")));
+        }
+        operator.run();
     }
 }

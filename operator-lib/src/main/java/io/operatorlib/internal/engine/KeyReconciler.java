@@ -55,7 +55,21 @@ import org.jspecify.annotations.Nullable;
  * Reconciles one key, once.
  *
  * <p><b>Flow.</b> Check that the caches show our own writes → observe → call the reconciler for a plan → carry out its
- * steps → write the status → write Events.
+ * steps → write the status → write Events. {@link #reconcile} has these stages. A <em>guard</em> ends the reconcile before its
+ * plan, and the guards are applied in this order:
+ *
+ * <ol>
+ *   <li>The operator may not watch the resource's namespace.
+ *   <li>The reconciler reads and writes by itself, so it is only called.
+ *   <li>The installed CRD allows no write of the kind.
+ *   <li>The caches do not show our own writes yet.
+ *   <li>The resource has left this shard.
+ *   <li>The last reconciles have only repeated their writes, so this one is delayed.
+ *   <li>The observation has failed, preserved values had to be moved first, or the resource is gone.
+ *   <li>The resource is held back because of its CRD.
+ *   <li>The last attempt has exceeded its deadline, and that is reported first.
+ *   <li>The Secrets that a cleanup needs could not be kept, or a listing of external objects is about to arrive.
+ * </ol>
  *
  * <p><b>Guarantees.</b> No plan is based on a state older than our own writes. A reconciler that throws affects only
  * its own key. The status shows the outcome, also if there was no plan. Where it cannot, a failure is a Warning Event.
@@ -153,38 +167,81 @@ final class KeyReconciler<S, T> {
                 explicit || !infers);
     }
 
+    /** Carries the result of a stage that has no observation or no plan to pass on. */
+    private static final class EndedEarly extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final transient ReconcileResult result;
+
+        EndedEarly(ReconcileResult result) {
+            super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+            this.result = result;
+        }
+    }
+
     ReconcileResult reconcile(ReconcileAttempt attempt) throws InterruptedException {
-        if (context.readiness.holdsBack(attempt.key().namespace())) {
-            return ReconcileResult.of(new End.Delayed(FORBIDDEN_HOLD));
+        Optional<ReconcileResult> early = guardObservation(attempt);
+        if (early.isPresent()) {
+            return early.get();
+        }
+        try {
+            Snapshot<S, T> from = observe(attempt);
+            early = guardPlan(attempt, from);
+            if (early.isPresent()) {
+                return early.get();
+            }
+            Plan<T> plan = callForPlan(attempt, from, chooseFunction(attempt, from));
+            PlanExecutor.Executed executed = executor.execute(attempt, from, plan);
+            verified.endPlan(from.key());
+            if (executed.result().end() instanceof End.Stale) {
+                return executed.result();
+            }
+            ReconcileResult result = writeStatusAndEvents(attempt, from, plan, executed);
+            noteIfConverged(from, result);
+            return result;
+        } catch (EndedEarly e) {
+            return e.result;
+        }
+    }
+
+    /** The guards 1 to 6. Returns empty if the resource can be observed. */
+    private Optional<ReconcileResult> guardObservation(ReconcileAttempt attempt) throws InterruptedException {
+        ResourceKey key = attempt.key();
+        if (context.readiness.holdsBack(key.namespace())) {
+            return endWith(new End.Delayed(FORBIDDEN_HOLD));
         }
         if (reconciler instanceof ImperativeReconciler<S, T> imperative) {
-            return context.namespaces.contain(attempt.key())
-                    ? call(imperative, attempt)
-                    : ReconcileResult.of(new End.Gone());
+            return context.namespaces.contain(key) ? Optional.of(call(imperative, attempt)) : endWith(new End.Gone());
         }
-        ResourceKey key = attempt.key();
         if (!context.holds.isWritable(state.observer.primary())) {
-            return ReconcileResult.of(new End.Delayed(ResourceHolds.RECHECK));
+            return endWith(new End.Delayed(ResourceHolds.RECHECK));
         }
         attempt.begin("Look up own writes");
         try {
             state.pendingWrites.resolve(key, context.client, scheduler.nanoTime());
         } catch (ApiException | KubeApi.NoReplyException e) {
-            return readFailed(attempt, e);
+            return Optional.of(readFailed(attempt, e));
         }
         if (!state.pendingWrites.seen(key)) {
-            return ReconcileResult.of(new End.AwaitingWrites());
+            return endWith(new End.AwaitingWrites());
         }
         Optional<End> left =
                 context.releases.flatMap(shard -> shard.releaseIfLeft(state.observer.primary(), name, attempt));
         if (left.isPresent()) {
             forget(key);
-            return ReconcileResult.of(left.get());
+            return endWith(left.get());
         }
         Duration delay = state.repeatedWrites.begin(key, scheduler.nanoTime());
-        if (!delay.isZero()) {
-            return ReconcileResult.of(new End.Delayed(delay));
-        }
+        return delay.isZero() ? Optional.empty() : endWith(new End.Delayed(delay));
+    }
+
+    private static Optional<ReconcileResult> endWith(End end) {
+        return Optional.of(ReconcileResult.of(end));
+    }
+
+    /** Observes the resource, with the guards 7 and 8. */
+    private Snapshot<S, T> observe(ReconcileAttempt attempt) throws EndedEarly {
+        ResourceKey key = attempt.key();
         attempt.begin(OBSERVE);
         Optional<Snapshot<S, T>> snapshot;
         Optional<Failure> held;
@@ -200,25 +257,33 @@ final class KeyReconciler<S, T> {
             held = snapshot.flatMap(from -> context.holds.beforePlan(state.observer.primary(), from.object()));
             // a move would count as the user's edit that ends a hold
             if (held.isEmpty() && snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {
-                return ReconcileResult.of(new End.Stale("preserved values were moved to the hub"));
+                throw new EndedEarly(ReconcileResult.of(new End.Stale("preserved values were moved to the hub")));
             }
         } catch (StaleObservationException e) {
-            return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
+            throw new EndedEarly(endAsStale(e));
         } catch (UndecodableException e) {
-            return withoutPlan(attempt, Failure.of(attempt.step(), e));
+            throw new EndedEarly(withoutPlan(attempt, Failure.of(attempt.step(), e)));
         } catch (ApiException | KubeApi.NoReplyException e) {
-            return readFailed(attempt, e);
+            throw new EndedEarly(readFailed(attempt, e));
         }
         if (snapshot.isEmpty()) {
             forget(key);
-            return ReconcileResult.of(new End.Gone());
+            throw new EndedEarly(ReconcileResult.of(new End.Gone()));
         }
-        if (!snapshot.get().gaps().namespaces().isEmpty()) {
+        Snapshot<S, T> from = snapshot.get();
+        if (!from.gaps().namespaces().isEmpty()) {
             attempt.repeatAfter(SKIPPED_RECHECK);
         }
-        state.poller.pace(snapshot.get().seen());
-        state.gauges.show(snapshot.get().seen().resource());
-        return held.isPresent() ? withoutPlan(attempt, held.get()) : reconcile(attempt, snapshot.get());
+        state.poller.pace(from.seen());
+        state.gauges.show(from.seen().resource());
+        if (held.isPresent()) {
+            throw new EndedEarly(withoutPlan(attempt, held.get()));
+        }
+        return from;
+    }
+
+    private static ReconcileResult endAsStale(RuntimeException why) {
+        return ReconcileResult.of(new End.Stale(String.valueOf(why.getMessage())));
     }
 
     private boolean movePreservedValues(ReconcileAttempt attempt, Snapshot<S, T> from) {
@@ -247,73 +312,89 @@ final class KeyReconciler<S, T> {
         }
     }
 
-    private ReconcileResult reconcile(ReconcileAttempt attempt, Snapshot<S, T> from) throws InterruptedException {
+    /** The guards 9 and 10. Returns empty if a plan can be made. */
+    private Optional<ReconcileResult> guardPlan(ReconcileAttempt attempt, Snapshot<S, T> from) {
+        // The attempt that took too long could not report this itself. If the report fails now, the plan is made
+        // all the same, and its outcome is reported.
         if (from.seen().lastOutcome() instanceof Outcome.Failed failed
-                && failed.reason().equals(Failure.DEADLINE)) {
-            // The attempt that took too long could not report this itself. If the report fails now, the plan is made
-            // all the same, and its outcome is reported.
-            if (report(attempt, failed) == StatusWriter.Report.WRITTEN) {
-                return ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS);
-            }
+                && failed.reason().equals(Failure.DEADLINE)
+                && report(attempt, failed) == StatusWriter.Report.WRITTEN) {
+            return Optional.of(ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS));
         }
         try {
             heldSecrets.hold(attempt, from.seen());
-            if (state.systems.awaitListing(from.seen())
-                    || (state.systems.haveOutdatedListing(from.seen())
-                            && state.poller.refresh(from.key())
-                            && !state.systems.isCleanupPaused(from.seen()))) {
-                return ReconcileResult.of(new End.Delayed(LISTING_RECHECK));
-            }
+            return awaitsListing(from) ? endWith(new End.Delayed(LISTING_RECHECK)) : Optional.empty();
         } catch (StaleObservationException | LeadershipLostException e) {
-            return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
+            return Optional.of(endAsStale(e));
         } catch (ApiException | KubeApi.NoReplyException e) {
-            return readFailed(attempt, e);
+            return Optional.of(readFailed(attempt, e));
         } catch (RuntimeException e) {
-            return withoutPlan(attempt, Failure.of(attempt.step(), e)); // the author's keptIf has thrown
+            return Optional.of(withoutPlan(attempt, Failure.of(attempt.step(), e))); // the author's keptIf has thrown
         }
+    }
+
+    /** Tells whether the plan has to wait for a listing, and asks for a new one in place of one that is outdated. */
+    private boolean awaitsListing(Snapshot<S, T> from) {
+        return state.systems.awaitListing(from.seen())
+                || (state.systems.haveOutdatedListing(from.seen())
+                        && state.poller.refresh(from.key())
+                        && !state.systems.isCleanupPaused(from.seen()));
+    }
+
+    /** Returns the reconciler, or the cleanup that is due. A deleted resource without a cleanup needs no plan. */
+    private Reconciler<S, T> chooseFunction(ReconcileAttempt attempt, Snapshot<S, T> from) throws EndedEarly {
         Optional<Reconciler<S, T>> function;
         try {
             function = executor.chooseFunction(
                     attempt, from, context.settings.of(from.seen().kind()).keptKeys());
         } catch (StaleObservationException | LeadershipLostException e) {
-            return ReconcileResult.of(new End.Stale(String.valueOf(e.getMessage())));
+            throw new EndedEarly(endAsStale(e));
         } catch (RuntimeException e) {
-            return withoutPlan(attempt, Failure.of(PlanExecutor.MEMORY, e));
+            throw new EndedEarly(withoutPlan(attempt, Failure.of(PlanExecutor.MEMORY, e)));
         }
         if (function.isEmpty()) {
             state.outcomes.done(from.key());
-            return new ReconcileResult(new End.Done(Optional.empty()), Optional.of(from.meta()), List.of(), List.of());
+            throw new EndedEarly(new ReconcileResult(
+                    new End.Done(Optional.empty()), Optional.of(from.meta()), List.of(), List.of()));
         }
-        return planAndExecute(attempt, from, function.get());
+        return function.get();
     }
 
-    private ReconcileResult planAndExecute(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
-            throws InterruptedException {
+    /** Calls the author's function, and returns its plan in the form that the executor carries out. */
+    private Plan<T> callForPlan(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
+            throws EndedEarly {
         attempt.begin(Failure.PLAN);
         @Nullable Plan<T> plan;
+        boolean awaitsTurn = false;
         try {
             plan = function.reconcile(from.seen());
             if (plan != null && !executor.skipsCleanup(function)) {
                 plan = state.systems.expand(plan, from).orElse(null);
-                if (plan == null) {
-                    return ReconcileResult.of(new End.Delayed(Shares.RECHECK));
-                }
+                awaitsTurn = plan == null;
             }
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             if (from.findFailedRead().isEmpty()) {
                 scheduler.caught("the reconciler of " + from.seen().kind().kind() + " " + attempt.key(), e);
-                return withoutPlan(attempt, Failure.of(Failure.PLAN, e));
+                throw new EndedEarly(withoutPlan(attempt, Failure.of(Failure.PLAN, e)));
             }
             plan = null;
         }
+        if (awaitsTurn) {
+            throw new EndedEarly(ReconcileResult.of(new End.Delayed(Shares.RECHECK)));
+        }
         Optional<RuntimeException> undecodable = from.findFailedRead();
         if (undecodable.isPresent()) {
-            return withoutPlan(attempt, Failure.of(OBSERVE, undecodable.get()));
+            throw new EndedEarly(withoutPlan(attempt, Failure.of(OBSERVE, undecodable.get())));
         }
         if (plan == null) {
-            return withoutPlan(attempt, new Failure(Failure.PLAN, "NoPlan", "the reconciler returned null"));
+            throw new EndedEarly(
+                    withoutPlan(attempt, new Failure(Failure.PLAN, "NoPlan", "the reconciler returned null")));
         }
-        ReconcileResult result = execute(attempt, from, workloads.report(from.key(), plan));
+        return workloads.report(from.key(), plan);
+    }
+
+    /** After a reconcile that had nothing to do, a change that the reconciler has not read needs no further one. */
+    private void noteIfConverged(Snapshot<S, T> from, ReconcileResult result) {
         if (skipsUnreadChanges
                 && !from.meta().deleting()
                 && result.effects().isEmpty()
@@ -322,17 +403,11 @@ final class KeyReconciler<S, T> {
                 && !(from.seen().lastOutcome() instanceof Outcome.Failed)) {
             state.unread.markConverged(from);
         }
-        return result;
     }
 
-    private ReconcileResult execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan)
-            throws InterruptedException {
-        PlanExecutor.Executed ended = executor.execute(attempt, from, plan);
+    private ReconcileResult writeStatusAndEvents(
+            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, PlanExecutor.Executed ended) {
         ReconcileResult executed = ended.result();
-        verified.endPlan(from.key());
-        if (executed.end() instanceof End.Stale) {
-            return executed;
-        }
         Instant now = scheduler.now();
         // a plan that waits is reported like one that has failed, but the awaited change takes the place of a retry
         Optional<Failure> poll = answers.findFailed(from.seen());

@@ -7,6 +7,7 @@ import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.internal.compat.DeprecatedTypes;
+import io.operatorlib.internal.engine.declarations.CallLimit;
 import io.operatorlib.internal.engine.declarations.Carriers;
 import io.operatorlib.internal.engine.declarations.ControllerDraft;
 import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
@@ -52,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * @param performers the handlers of external actions
  * @param finalizers those that plans may keep on a resource
  * @param gauges the gauges of a resource
- * @param workers how many resources are reconciled at the same time
+ * @param workers how many resources are reconciled at the same time; see {@link #workers(int)}
  * @param deadline how long a reconcile may take, without its external actions
  * @param reconciler decides what to do; null until {@link #reconcile} was called
  */
@@ -502,15 +503,37 @@ public record Controller<S, T>(
         return draft().withGauges(measures).build();
     }
 
-    /** Reconciles up to that many resources at the same time. One resource is never reconciled twice at once. */
+    /**
+     * Reconciles at most that many resources at the same time. One resource is never reconciled twice at once.
+     *
+     * <p>The limit counts reconciles that only wait, so a few slow calls hold up all other resources. Use it if your actions share
+     * something that bears no more calls. Without it, and with {@link Defaults#V0_6} or later, a slow reconcile lets the next one begin.
+     */
     public Controller<S, T> workers(int number) {
-        return draft().withWorkers(number).build();
+        Controller<S, T> limited = draft().withWorkers(number).build();
+        return number == WORKERS ? Carriers.attach(limited, new CallLimit.UsualWorkers<>()) : limited;
+    }
+
+    /**
+     * Keeps at most that many polls open at the same time, for all resources and all types of state together. The sources of
+     * {@link #reads} and the listings of {@link #manages} count too, and so does a poll that runs on after its deadline.
+     *
+     * <p>Use it if your polls share something that bears no more calls, such as a pool of connections. Without it there are eight places
+     * for polls, and with {@link Defaults#V0_6} or later, a slow poll gives up its place to the next one.
+     *
+     * @throws IllegalArgumentException if the number is not positive
+     */
+    public Controller<S, T> concurrentPolls(int number) {
+        if (number < 1) {
+            throw new IllegalArgumentException("concurrentPolls must allow at least one poll, not " + number);
+        }
+        return Carriers.attach(this, new CallLimit.Polls<>(number));
     }
 
     /**
      * Sets how long a reconcile may take, without its external actions. One that takes longer is interrupted, counts as
      * failed and can write no more. If it ignores the interrupt, it keeps its thread and blocks only its own resource;
-     * when many hang like that, the operator reports itself as unhealthy.
+     * when many hang like that (with {@link Defaults#V0_6} or later, for five minutes), the operator reports itself as unhealthy.
      */
     public Controller<S, T> deadline(Duration time) {
         return draft().withDeadline(time).build();

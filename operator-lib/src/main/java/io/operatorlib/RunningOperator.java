@@ -30,6 +30,16 @@ public interface RunningOperator {
     }
 
     /**
+     * Tells which resources wait for a slow call, or for their turn at the server of an external system. The operator serves the same at
+     * {@code /debug/waiting}.
+     *
+     * @return one line of text for each call, such as {@code Site shop/main: the poll of Health has waited for 4 s}
+     */
+    default List<String> waitingCalls() {
+        return List.of();
+    }
+
+    /**
      * Reports an event from outside Kubernetes: polls the external state of a resource again, and then reconciles it. Never
      * blocks. Events for one resource are merged while they wait; those for an unknown resource are dropped.
      *

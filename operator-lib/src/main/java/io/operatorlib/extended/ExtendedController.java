@@ -31,7 +31,7 @@ public final class ExtendedController<K extends KubernetesObject> {
     private final Kind<Object, Void> kind;
     private final Map<Class<?>, FollowedInformer<?>> informers = new LinkedHashMap<>();
     private final Map<Class<?>, Function<Object, @Nullable Request>> watches = new LinkedHashMap<>();
-    private int workers = Controller.WORKERS;
+    private @Nullable Integer workers;
 
     private ExtendedController(Class<K> type, Kind<Object, Void> kind) {
         this.type = type;
@@ -84,7 +84,7 @@ public final class ExtendedController<K extends KubernetesObject> {
         return this;
     }
 
-    /** Reconciles up to that many resources at the same time. */
+    /** Reconciles at most that many resources at the same time: see {@link Controller#workers(int)}. */
     public ExtendedController<K> workers(int number) {
         workers = number;
         return this;
@@ -92,7 +92,8 @@ public final class ExtendedController<K extends KubernetesObject> {
 
     /** Builds the controller, to add to an {@link io.operatorlib.Operator}. */
     public Controller<?, ?> reconcile(Reconciler reconciler) {
-        Controller<Object, Void> controller = Controller.of(kind).workers(workers);
+        Controller<Object, Void> controller =
+                workers == null ? Controller.of(kind) : Controller.of(kind).workers(workers);
         for (Class<?> followed : informers.keySet()) {
             if (!followed.equals(type)) {
                 controller = watching(controller, followed.asSubclass(KubernetesObject.class));

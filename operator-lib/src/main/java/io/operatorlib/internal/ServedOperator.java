@@ -202,6 +202,11 @@ public final class ServedOperator implements RunningOperator {
     }
 
     @Override
+    public List<String> waitingCalls() {
+        return engine.waitingCalls();
+    }
+
+    @Override
     public Optional<ElectionStatus> election() {
         return engine.election();
     }

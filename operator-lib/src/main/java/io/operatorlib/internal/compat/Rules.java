@@ -179,6 +179,24 @@ public final class Rules {
         return isAtLeast(Defaults.V0_4);
     }
 
+    /** Whether a reconcile or a poll that is waiting gives up its place, unless the author has stated a limit. */
+    public boolean releasesPlacesOfWaitingCalls() {
+        return isAtLeast(Defaults.V0_6);
+    }
+
+    /** Whether a call that ignores its interrupt makes the operator unhealthy only after some minutes. */
+    public boolean toleratesBlockingCalls() {
+        return isAtLeast(Defaults.V0_6);
+    }
+
+    /**
+     * Whether each external system limits its own calls, because the places of the controller no longer do. A plan then runs up to its
+     * external step while it waits for its turn there, or for a server that does not answer.
+     */
+    public boolean guardsServers() {
+        return isAtLeast(Defaults.V0_6);
+    }
+
     private boolean isAtLeast(Defaults release) {
         return defaults.compareTo(release) >= 0;
     }

@@ -19,6 +19,7 @@ import io.operatorlib.internal.engine.monitor.LoopLog;
 import io.operatorlib.internal.engine.monitor.LoopMetrics;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
+import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.records.RecordTexts;
 import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -27,12 +28,14 @@ import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs one controller: its queue, its workers, and the polling of its external state.
@@ -45,7 +48,7 @@ import java.util.function.Consumer;
  * of its {@link ReconcileAttempt}, counts as failed and affects no other key. {@link Watchdog} checks that no live
  * resource is lost.
  *
- * <p><b>Limits.</b> The controller's number of workers limits the reconciles at a time, not counting those that hang:
+ * <p><b>Limits.</b> The controller's number of workers limits the reconciles at a time, not counting those that wait or hang:
  * see {@link Workers}.
  */
 final class ControllerLoop<S, T> {
@@ -93,15 +96,25 @@ final class ControllerLoop<S, T> {
                     reasons.note(key, "external state has changed");
                     queue.add(key);
                 },
-                queue::addUnlessFailing);
+                queue::addUnlessFailing,
+                queue::add);
         this.reconciler = new KeyReconciler<>(controller, context, state);
-        this.workers = new Workers(scheduler, name, queue, this::begin, this::reconcile, this::late);
+        this.workers = new Workers(
+                scheduler,
+                name,
+                queue,
+                this::begin,
+                this::reconcile,
+                this::late,
+                context.placesOfWorkers(controller),
+                this::wakeSupervisor);
         this.watchdog =
                 new Watchdog(state.observer::selected, key -> !(queue.place(key) instanceof WorkQueue.Place.Nowhere));
         this.hangs = new HangReporter(scheduler, "report-" + name, this::reportHang);
         this.supervisor = new WorkerSupervisor(
                 scheduler, workers, hangs, WorkerSupervisor.shortestDeadline(controller), this::requeueLost);
-        metrics.follow(queue, workers::attempts, scheduler);
+        metrics.follow(queue, workers::attempts, workers::countBusy, scheduler);
+        metrics.followWaiting(workers::listWaiting, state.poller::listWaiting);
         metrics.unreadable(state.observer::unreadable);
         this.events = new EventMapper<>(controller, state, queue, reasons);
         if (!controller.isImperative()) {
@@ -124,7 +137,7 @@ final class ControllerLoop<S, T> {
                 .start(context.threads, "secrets-" + name, context.settings.namespaces())
                 .ifPresent(tasks::add);
         tasks.add(context.threads.fork("supervisor-" + name, supervisor::run));
-        workers.start(controller.workers());
+        workers.start();
     }
 
     /**
@@ -142,7 +155,7 @@ final class ControllerLoop<S, T> {
             ReconcileResult result = loss.isPresent()
                     ? ReconcileResult.of(new End.Failed(loss.get()))
                     : run(begin(key, Tracing.Trace.NONE));
-            leaveServer(key);
+            state.writeTurns.leave(key);
             if (result.end() instanceof End.Failed failed) {
                 if (loss.isPresent() || ResourceHolds.isHold(failed.failure())) {
                     held.accept(
@@ -240,6 +253,19 @@ final class ControllerLoop<S, T> {
         return explanations.explain(controller.kind().kind(), key, now);
     }
 
+    /** One line for each call that is waiting, the oldest first, and then one for each that stands in the line of a server. */
+    List<String> describeWaiting() {
+        String kind = controller.kind().kind() + " ";
+        Stream<String> calls = Stream.concat(workers.listWaiting().stream(), state.poller.listWaiting().stream())
+                .sorted(Comparator.comparing(WaitingCall::age).reversed())
+                .map(call -> call.resource() + ": " + call.describe());
+        Stream<String> writes = state.writeTurns.waiting().entrySet().stream()
+                .map(each -> each.getKey() + ": a write waits for its turn at " + each.getValue());
+        Stream<String> lines =
+                Stream.concat(writes, state.poller.describeLines()).sorted();
+        return Stream.concat(calls, lines).map(kind::concat).toList();
+    }
+
     /** Why this controller is not healthy, for people. */
     List<String> problems() {
         var problems = new ArrayList<String>();
@@ -281,7 +307,7 @@ final class ControllerLoop<S, T> {
         try {
             result = polls.isZero() ? markAndRun(attempt) : ReconcileResult.of(new End.Delayed(polls));
         } finally {
-            leaveServer(attempt.key());
+            state.writeTurns.leave(attempt.key());
         }
         if (!attempt.end()) {
             result = reconciler.tookTooLong(attempt, result);
@@ -289,8 +315,8 @@ final class ControllerLoop<S, T> {
         finish(attempt, result, because);
     }
 
-    private void leaveServer(ResourceKey key) {
-        state.systems.leaveServer(key).ifPresent(queue::add);
+    private void wakeSupervisor() {
+        supervisor.wake();
     }
 
     private ReconcileResult markAndRun(ReconcileAttempt attempt) throws InterruptedException {
@@ -394,7 +420,10 @@ final class ControllerLoop<S, T> {
             metrics.timedOut();
             log.overdue(attempt);
         } else {
-            leaveServer(attempt.key()); // another thread takes the place of this one
+            if (workers.abandoned()
+                    <= Workers.MOST_ABANDONED) { // so many calls a server may have open beyond its places
+                state.writeTurns.leave(attempt.key());
+            }
             hangs.add(attempt);
             log.hangs(attempt, workers.abandoned());
         }

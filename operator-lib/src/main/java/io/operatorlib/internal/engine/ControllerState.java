@@ -9,6 +9,7 @@ import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
 import io.operatorlib.internal.engine.polls.PollMonitor;
 import io.operatorlib.internal.engine.systems.ManagedSystems;
+import io.operatorlib.internal.engine.systems.WriteTurns;
 import io.operatorlib.internal.engine.write.PendingWrites;
 import io.operatorlib.internal.engine.write.RepeatedWrites;
 import io.operatorlib.internal.kube.KindRef;
@@ -20,6 +21,7 @@ final class ControllerState<S, T> {
     final Observer<S, T> observer;
     final ExternalStatePoller<S, T> poller;
     final ManagedSystems<S, T> systems;
+    final WriteTurns writeTurns;
     final LastOutcomes outcomes = new LastOutcomes();
     final PendingWrites pendingWrites;
     final RepeatedWrites repeatedWrites;
@@ -31,12 +33,14 @@ final class ControllerState<S, T> {
      *
      * @param externalStateChanged receives resources whose external state has changed
      * @param sameAfterAction receives resources whose external state is the same as before an action
+     * @param turnHasCome receives resources that may now write to their server
      */
     ControllerState(
             Declarations<S, T> controller,
             EngineContext context,
             Consumer<ResourceKey> externalStateChanged,
-            Consumer<ResourceKey> sameAfterAction) {
+            Consumer<ResourceKey> sameAfterAction,
+            Consumer<ResourceKey> turnHasCome) {
         this.repeatedWrites = new RepeatedWrites(KindRef.of(controller.kind()));
         this.observer = new Observer<>(
                 controller,
@@ -47,8 +51,15 @@ final class ControllerState<S, T> {
                 context.scheduler,
                 context.settings.rules());
         Kind<S, T> kind = controller.kind();
+        this.writeTurns = new WriteTurns(controller.workers(), turnHasCome);
         this.systems = new ManagedSystems<>(
-                controller, context::pacer, context.scheduler, observer, context.listCleanups(kind));
+                controller,
+                context::pacer,
+                writeTurns,
+                context.scheduler,
+                observer,
+                context.listCleanups(kind),
+                context.settings.rules());
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,
@@ -62,7 +73,9 @@ final class ControllerState<S, T> {
                         context.meters,
                         context.settings.has(kind, EngineSettings.Flag.EXPECTS_FAILED_POLLS),
                         context.settings.rules()),
-                Optional.of(context.settings.of(kind).backoff()).filter(any -> context.settings.requiresPolls(kind)));
+                Optional.of(context.settings.of(kind).backoff()).filter(any -> context.settings.requiresPolls(kind)),
+                context.placesOfPolls(controller),
+                context.settings.rules());
         observer.followReads(poller::inputChanged);
         this.pendingWrites = new PendingWrites(context.caches);
         this.gauges = new ResourceGauges<>(controller.gauges(), context.meters);

@@ -140,6 +140,11 @@ public final class ElectedEngine implements RunningOperator {
     }
 
     @Override
+    public List<String> waitingCalls() {
+        return engine.waitingCalls();
+    }
+
+    @Override
     public List<String> problems() {
         var problems = new ArrayList<>(engine.problems());
         elector.obstacle().ifPresent(problems::add);

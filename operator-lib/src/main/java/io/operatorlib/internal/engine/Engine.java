@@ -16,6 +16,7 @@ import io.operatorlib.internal.engine.crds.SchemaCheck;
 import io.operatorlib.internal.engine.crds.migration.MigrationScope;
 import io.operatorlib.internal.engine.crds.migration.Migrations;
 import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.engine.places.ApiServerLoad;
 import io.operatorlib.internal.engine.polls.EventSources;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
@@ -320,6 +321,7 @@ public final class Engine implements RunningOperator {
                 });
         context.foreignClaims.flatMap(ForeignClaims::stop).ifPresent(tasks::add);
         context.applyThreads.close();
+        context.apiServer.ifPresent(ApiServerLoad::stop);
         boolean ended = join(tasks, atMost);
         context.precedence.ifPresent(Precedence::stop);
         Optional.ofNullable(follower).ifPresent(Scheduler.Task::interrupt);
@@ -380,6 +382,11 @@ public final class Engine implements RunningOperator {
         return loops.stream()
                 .flatMap(loop -> loop.explain(plural, key).stream())
                 .findFirst();
+    }
+
+    @Override
+    public List<String> waitingCalls() {
+        return loops.stream().flatMap(loop -> loop.describeWaiting().stream()).toList();
     }
 
     @Override

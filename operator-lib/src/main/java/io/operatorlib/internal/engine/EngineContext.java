@@ -17,6 +17,10 @@ import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.events.EventRecorder;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
+import io.operatorlib.internal.engine.places.ApiServerLoad;
+import io.operatorlib.internal.engine.places.PlaceRules;
+import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.internal.engine.polls.ExternalStatePoller;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.CleanupMarks;
 import io.operatorlib.internal.engine.shard.ForeignClaims;
@@ -53,6 +57,12 @@ final class EngineContext {
 
     /** For the applies that a plan sends together. */
     final ReusedThreads applyThreads;
+
+    /** Under the former rules only applies are counted there, and they have no limit. */
+    final ThreadCeiling ceiling;
+
+    /** Empty under the rules by which a waiting call keeps its place. */
+    final Optional<ApiServerLoad> apiServer;
 
     final MeterRegistry meters;
     final Tracing tracing;
@@ -96,7 +106,10 @@ final class EngineContext {
         this.meters = environment.meterRegistry();
         this.tracing = environment.tracing();
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
-        this.fenced = new FencedKubeApi(unfenced);
+        boolean overflows = settings.rules().releasesPlacesOfWaitingCalls();
+        this.ceiling = new ThreadCeiling(overflows ? ThreadCeiling.THREADS : Integer.MAX_VALUE);
+        this.apiServer = overflows ? Optional.of(new ApiServerLoad(unfenced, scheduler)) : Optional.empty();
+        this.fenced = new FencedKubeApi(apiServer.isPresent() ? apiServer.get() : unfenced);
         this.ownCrds = ownCrds;
         this.installed = new InstalledCrds(unfenced, scheduler, ownCrds.crds());
         this.holds = new ResourceHolds(unfenced, ownCrds, installed);
@@ -132,6 +145,27 @@ final class EngineContext {
         for (int i = 0; i < controllers.size(); i++) {
             appliers.put(controllers.get(i), managers.of(i));
         }
+    }
+
+    PlaceRules placesOfWorkers(Declarations<?, ?> controller) {
+        return new PlaceRules(
+                controller.workers(),
+                findOverflow().filter(any -> !controller.limitsWorkers()),
+                settings.rules().toleratesBlockingCalls());
+    }
+
+    PlaceRules placesOfPolls(Declarations<?, ?> controller) {
+        return controller
+                .findPollLimit()
+                .map(limit -> new PlaceRules(limit, Optional.empty(), /* toleratesBlocking= */ true))
+                .orElseGet(() -> new PlaceRules(
+                        ExternalStatePoller.PLACES,
+                        findOverflow(),
+                        settings.rules().toleratesBlockingCalls()));
+    }
+
+    private Optional<PlaceRules.Overflow> findOverflow() {
+        return apiServer.map(load -> new PlaceRules.Overflow(ceiling, load));
     }
 
     /** The resources of a kind that its controllers may see. */

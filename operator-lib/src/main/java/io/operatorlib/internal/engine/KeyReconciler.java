@@ -161,6 +161,7 @@ final class KeyReconciler<S, T> {
                 listener,
                 context.scheduler,
                 context.applyThreads,
+                context.ceiling,
                 infers
                         ? Optional.of(new Inference<>(controller, explicit, context.settings.beforeDeletion()::of))
                         : Optional.empty(),
@@ -372,7 +373,7 @@ final class KeyReconciler<S, T> {
                 plan = state.systems.expand(plan, from).orElse(null);
                 awaitsTurn = plan == null;
             }
-        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+        } catch (Exception | Error e) {
             if (from.findFailedRead().isEmpty()) {
                 scheduler.caught("the reconciler of " + from.seen().kind().kind() + " " + attempt.key(), e);
                 throw new EndedEarly(withoutPlan(attempt, Failure.of(Failure.PLAN, e)));

@@ -6,7 +6,7 @@ import io.operatorlib.internal.engine.monitor.HangReporter;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 
-/** Enforces the deadlines of a controller's workers, and regularly searches for lost resources. */
+/** Checks a controller's workers for deadlines and slow calls, and regularly searches for lost resources. */
 final class WorkerSupervisor {
     /**
      * A resource is lost only through a defect, and found within two of these intervals. Each check reads the whole
@@ -43,6 +43,11 @@ final class WorkerSupervisor {
         return controller.handlers().stream()
                 .map(DeprecatedTypes.RegisteredHandler::deadline)
                 .reduce(controller.deadline(), (a, b) -> a.compareTo(b) < 0 ? a : b);
+    }
+
+    /** Makes the supervisor check the workers now. */
+    void wake() {
+        gate.open();
     }
 
     void stop() {

@@ -2,6 +2,9 @@ package io.operatorlib.internal.engine;
 
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.places.CallTimes;
+import io.operatorlib.internal.engine.places.PlaceRules;
+import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -20,9 +23,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  take ─▶ {@link ReconcileAttempt} ─▶ done, take the next
+ *             ├─ waiting, while no worker is idle: a new thread takes its place; when it ends, its thread ends
  *             ├─ overdue: interrupted; when it ends, a new thread replaces it
  *             └─ abandoned: a new thread replaces it now; when it ends, its key is queued again
  * </pre>
+ *
+ * <p>A waiting reconcile gives up its place only if the {@link PlaceRules} have an overflow, there is room under the ceiling, and the
+ * API server is responsive. Every reconcile needs that server, so more of them would not help while it is overloaded.
  *
  * <h2>Guarantees</h2>
  *
@@ -36,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Limits</h2>
  *
- * <p>At most {@link #MOST_ABANDONED} hanging threads are replaced; from that number on {@link #healthy()} returns
- * false. Deadlines are enforced by {@link #check}, which {@link WorkerSupervisor} calls.
+ * <p>At most {@link #MOST_ABANDONED} hanging threads are replaced outside the ceiling. When that many are stuck,
+ * {@link #healthy()} returns false. Deadlines are enforced by {@link #check}, which {@link WorkerSupervisor} calls.
  */
 final class Workers {
     /**
@@ -55,7 +62,16 @@ final class Workers {
     private final Function<ResourceKey, ReconcileAttempt> begin;
     private final Body body;
     private final Consumer<ReconcileAttempt> late;
+    private final PlaceRules rules;
+    private final Runnable checkSoon;
     private final Set<Worker> workers = new LinkedHashSet<>();
+
+    /** The workers that have a place. The others have been replaced, and end with their attempt. */
+    private final Set<Worker> placed = new LinkedHashSet<>();
+
+    /** Whether the next {@link #check} comes in time for the first reconcile that begins to wait. */
+    private boolean checksForWaiting;
+
     private int started;
     private boolean stopping;
 
@@ -68,13 +84,15 @@ final class Workers {
     private static final class Worker {
         private Scheduler.@Nullable Task task;
         private @Nullable ReconcileAttempt attempt;
-        private boolean replaced;
+        private boolean underCeiling;
+        private boolean stuck;
     }
 
     /**
      * Workers that have not started.
      *
      * @param late called when an attempt becomes overdue, and again when it is abandoned; it must return soon
+     * @param checkSoon called when {@link #untilCheck} has become shorter
      */
     Workers(
             Scheduler scheduler,
@@ -82,17 +100,21 @@ final class Workers {
             WorkQueue<ResourceKey> queue,
             Function<ResourceKey, ReconcileAttempt> begin,
             Body body,
-            Consumer<ReconcileAttempt> late) {
+            Consumer<ReconcileAttempt> late,
+            PlaceRules rules,
+            Runnable checkSoon) {
         this.scheduler = scheduler;
         this.name = name;
         this.queue = queue;
         this.begin = begin;
         this.body = body;
         this.late = late;
+        this.rules = rules;
+        this.checkSoon = checkSoon;
     }
 
-    void start(int number) {
-        for (int i = 0; i < number; i++) {
+    void start() {
+        for (int i = 0; i < rules.places(); i++) {
             startOne();
         }
     }
@@ -110,6 +132,7 @@ final class Workers {
                 return;
             }
             workers.add(worker);
+            placed.add(worker);
             thread = "reconcile-" + name + "-" + started++;
         }
         Scheduler.Gate registered = scheduler.gate();
@@ -140,7 +163,10 @@ final class Workers {
             boolean replace;
             synchronized (this) {
                 workers.remove(me);
-                replace = !me.replaced;
+                replace = placed.remove(me);
+                if (me.underCeiling) {
+                    rules.overflow().orElseThrow().ceiling().remove(1);
+                }
             }
             if (replace) {
                 startOne();
@@ -151,11 +177,17 @@ final class Workers {
     /** Reconciles a key, and tells whether this worker may take another one. */
     private boolean serve(Worker me, ResourceKey key) throws InterruptedException {
         ReconcileAttempt attempt = begin.apply(key);
+        boolean wasLastIdle;
         synchronized (this) {
             me.attempt = attempt;
+            wasLastIdle = !checksForWaiting && needsPlace();
+            checksForWaiting |= wasLastIdle;
         }
         boolean backInQueue = false;
         try {
+            if (wasLastIdle) {
+                checkSoon.run();
+            }
             body.run(attempt);
             backInQueue = true;
         } finally {
@@ -170,39 +202,95 @@ final class Workers {
             }
             queue.done(key);
         }
-        return attempt.state() == ReconcileAttempt.State.ENDED;
+        return attempt.state() == ReconcileAttempt.State.ENDED && hasPlace(me);
     }
 
-    /** Interrupts workers that have exceeded their deadline, and replaces those that do not end even then. */
+    private synchronized boolean hasPlace(Worker worker) {
+        return placed.contains(worker);
+    }
+
+    /** Enforces the deadlines, and takes the places from waiting reconciles. */
     void check() {
         long now = scheduler.nanoTime();
         for (Worker worker : workers()) {
             ReconcileAttempt attempt = attempt(worker);
-            if (attempt == null || !attempt.check(now)) {
-                continue;
+            if (attempt != null) {
+                enforceDeadline(worker, attempt, now);
             }
-            late.accept(attempt);
-            if (attempt.state() == ReconcileAttempt.State.OVERDUE) {
-                interrupt(worker);
-            } else if (attempt.state() == ReconcileAttempt.State.ABANDONED && replaceable(worker)) {
+        }
+        if (hasWaitingInPlace(now) && rules.overflow().orElseThrow().apiServer().isResponsive()) {
+            for (int freed = moveUnderCeiling(now); freed > 0; freed--) {
                 startOne();
             }
         }
     }
 
-    private synchronized boolean replaceable(Worker worker) {
-        worker.replaced = workers.contains(worker) && abandoned() <= MOST_ABANDONED;
-        return worker.replaced;
+    /** Interrupts a worker that has exceeded its deadline, and replaces one that does not end even then. */
+    private void enforceDeadline(Worker worker, ReconcileAttempt attempt, long now) {
+        if (attempt.check(now)) {
+            late.accept(attempt);
+            if (attempt.state() == ReconcileAttempt.State.OVERDUE) {
+                interrupt(worker);
+            } else if (attempt.state() == ReconcileAttempt.State.ABANDONED && takePlaceOfAbandoned(worker)) {
+                startOne();
+            }
+        }
+        if (attempt.isAbandonedFor(CallTimes.STUCK, now)) {
+            synchronized (this) {
+                worker.stuck = true;
+            }
+        }
+    }
+
+    private synchronized boolean takePlaceOfAbandoned(Worker worker) {
+        return abandoned() <= MOST_ABANDONED && placed.remove(worker);
+    }
+
+    /** Tells whether no worker is idle, and one could give up its place. */
+    private synchronized boolean needsPlace() {
+        return rules.overflow().isPresent() && placed.stream().allMatch(worker -> worker.attempt != null);
+    }
+
+    private synchronized boolean hasWaitingInPlace(long now) {
+        return needsPlace() && placed.stream().anyMatch(worker -> isWaiting(worker.attempt, now));
+    }
+
+    private static boolean isWaiting(@Nullable ReconcileAttempt attempt, long now) {
+        return attempt != null && now - attempt.began() >= CallTimes.SLOW.toNanos();
+    }
+
+    /** Returns the number of places that have become free. */
+    private synchronized int moveUnderCeiling(long now) {
+        int before = placed.size();
+        for (Worker worker : List.copyOf(placed)) {
+            if (isWaiting(worker.attempt, now)
+                    && rules.overflow().orElseThrow().ceiling().addWaitingCall()) {
+                worker.underCeiling = true;
+                placed.remove(worker);
+            }
+        }
+        return before - placed.size();
     }
 
     /** The time until {@link #check} has something to do, if no further attempt begins. */
     Duration untilCheck(Duration atMost) {
         long now = scheduler.nanoTime();
-        long left = attempts().stream()
-                .mapToLong(attempt -> attempt.left(now))
-                .min()
-                .orElse(Long.MAX_VALUE);
+        long left = attempts().stream().mapToLong(attempt -> attempt.left(now)).reduce(untilWaiting(now), Math::min);
         return Duration.ofNanos(Math.max(0, Math.min(left, atMost.toNanos())));
+    }
+
+    /** Nothing tells when a waiting reconcile that could not give up its place can do so, so that one is checked again and again. */
+    private synchronized long untilWaiting(long now) {
+        checksForWaiting = needsPlace();
+        if (!checksForWaiting) {
+            return Long.MAX_VALUE;
+        }
+        return CallTimes.SLOW.toNanos()
+                - attemptsOf(placed).stream()
+                        .filter(attempt -> !isWaiting(attempt, now))
+                        .mapToLong(attempt -> now - attempt.began())
+                        .max()
+                        .orElse(0);
     }
 
     private synchronized List<Worker> workers() {
@@ -215,8 +303,29 @@ final class Workers {
 
     /** The running attempts. */
     synchronized List<ReconcileAttempt> attempts() {
+        return attemptsOf(workers);
+    }
+
+    /** The number of attempts that keep another one from beginning. */
+    synchronized int countBusy() {
+        return attemptsOf(rules.overflow().isPresent() ? placed : workers).size();
+    }
+
+    /** The attempts that are waiting, with or without a place. */
+    List<WaitingCall> listWaiting() {
+        long now = scheduler.nanoTime();
+        return attempts().stream()
+                .filter(attempt -> isWaiting(attempt, now))
+                .map(attempt -> new WaitingCall(
+                        attempt.key(),
+                        "the reconcile, now at \"" + attempt.step() + "\",",
+                        Duration.ofNanos(now - attempt.began())))
+                .toList();
+    }
+
+    private static List<ReconcileAttempt> attemptsOf(Set<Worker> some) {
         var attempts = new ArrayList<ReconcileAttempt>();
-        for (Worker worker : workers) {
+        for (Worker worker : some) {
             ReconcileAttempt attempt = worker.attempt;
             if (attempt != null) {
                 attempts.add(attempt);
@@ -232,8 +341,11 @@ final class Workers {
                 .count();
     }
 
-    boolean healthy() {
-        return abandoned() < MOST_ABANDONED;
+    synchronized boolean healthy() {
+        long stuck = rules.toleratesBlocking()
+                ? workers.stream().filter(worker -> worker.stuck).count()
+                : abandoned();
+        return stuck < MOST_ABANDONED;
     }
 
     /** The threads that end after a stop. Hanging ones are left out, because they have not reacted to an interrupt. */

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Serves {@code /healthz}, {@code /readyz}, {@code /metrics} and {@code /debug/objects}. An operator is healthy unless
+ * Serves {@code /healthz}, {@code /readyz}, {@code /metrics}, {@code /debug/objects} and {@code /debug/waiting}. An operator is healthy unless
  * it has to be restarted, and ready when all its caches have synced. Both probes answer 200 or 503, and show the leader
  * if there is a leader election.
  */
@@ -115,8 +115,9 @@ public final class HealthServer implements AutoCloseable {
         contexts.put(
                 "/metrics",
                 exchange -> reply(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", metrics.get()));
+        contexts.put("/debug/waiting", onlyFromPod(exchange -> listWaitingCalls(exchange, operator)));
         contexts.forEach((path, handler) -> server.createContext(path, threads.limited(only(path, handler))));
-        server.createContext(OBJECTS, threads.limited(exchange -> explain(exchange, operator)));
+        server.createContext(OBJECTS, threads.limited(onlyFromPod(exchange -> explain(exchange, operator))));
         server.start();
         return server;
     }
@@ -167,13 +168,24 @@ public final class HealthServer implements AutoCloseable {
      * at the client's end alone does not tell: the proxy of a service mesh has one, too, when it passes on the requests
      * of other pods.
      */
+    private static HttpHandler onlyFromPod(HttpHandler handler) {
+        return exchange -> {
+            if (exchange.getRemoteAddress()
+                    .getAddress()
+                    .equals(exchange.getLocalAddress().getAddress())) {
+                handler.handle(exchange);
+            } else {
+                reply(exchange, 403, TEXT, "only served to requests from the pod of the operator\n");
+            }
+        };
+    }
+
+    private static void listWaitingCalls(HttpExchange exchange, RunningOperator operator) throws IOException {
+        List<String> calls = operator.waitingCalls();
+        reply(exchange, 200, TEXT, (calls.isEmpty() ? "no call is waiting" : String.join("\n", calls)) + "\n");
+    }
+
     private static void explain(HttpExchange exchange, RunningOperator operator) throws IOException {
-        if (!exchange.getRemoteAddress()
-                .getAddress()
-                .equals(exchange.getLocalAddress().getAddress())) {
-            reply(exchange, 403, TEXT, "only served to requests from the pod of the operator\n");
-            return;
-        }
         String[] path =
                 exchange.getRequestURI().getPath().substring(OBJECTS.length()).split("/", -1);
         Optional<String> text = path.length < 2 || path.length > 3

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.QueueMetrics;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.spi.Tracing;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,7 +33,9 @@ class WorkersTest {
                 key -> new ReconcileAttempt(
                         key, () -> Duration.ofDays(1), Duration.ofMinutes(1), scheduler, Tracing.Trace.NONE),
                 body,
-                turn -> {});
+                turn -> {},
+                new PlaceRules(1, Optional.empty(), /* toleratesBlocking= */ false),
+                () -> {});
     }
 
     @Test
@@ -48,7 +52,7 @@ class WorkersTest {
                 mended.countDown();
             }
         });
-        workers.start(1);
+        workers.start();
         queue.add(BAD);
         assertThat(mended.await(30, TimeUnit.SECONDS)).isTrue();
         queue.add(GOOD);

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.testing.Crashed;
 import io.operatorlib.testing.SimulationFailure;
 import java.lang.management.ManagementFactory;
@@ -131,9 +132,9 @@ public final class Kernel {
         disturbed();
     }
 
-    /** Counts a caught exception as escaped if it reveals a bug. */
+    /** Counts a caught exception as escaped if it reveals a bug. An {@code Error} of an action always does, whatever its cause. */
     void judge(String where, Throwable thrown) {
-        if (BugExceptions.isOne(thrown)) {
+        if (BugExceptions.isOne(thrown) || (thrown instanceof Error && where.startsWith(FailureCauses.PERFORM))) {
             escaped.add(where + " threw " + thrown + BugExceptions.place(thrown));
             changed();
         }

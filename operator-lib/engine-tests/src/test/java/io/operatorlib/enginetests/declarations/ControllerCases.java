@@ -78,6 +78,7 @@ final class ControllerCases {
     private void addSettings() {
         add(BARE, SHOPS, seen -> READY);
         add("workers(int)", SHOPS.workers(1), seen -> READY);
+        add("concurrentPolls(int)", SHOPS.concurrentPolls(1), seen -> READY);
         add("deadline(Duration)", SHOPS.deadline(DEADLINE), seen -> READY);
         add("gauges(Function)", SHOPS.gauges(this::measure), seen -> READY);
         add("measure(Function)", SHOPS.measure(this::measure), seen -> READY);

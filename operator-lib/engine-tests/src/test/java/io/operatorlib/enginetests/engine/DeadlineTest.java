@@ -187,6 +187,10 @@ class DeadlineTest {
             world.greet("good", "hello");
             world.settle("good");
             world.greet("last", "hang");
+            world.sim.pass(Duration.ofMinutes(5));
+            assertThat(world.running.get(0).healthy())
+                    .as("the call may still end by a timeout")
+                    .isTrue();
             world.sim.pass(Duration.ofMinutes(1));
             assertThat(world.running.get(0).healthy()).isFalse();
             stuck.clear();

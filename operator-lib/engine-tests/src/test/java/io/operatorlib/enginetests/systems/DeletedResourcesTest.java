@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The listings on which the cleanups of a deleted resource rely. */
 class DeletedResourcesTest {
@@ -44,6 +46,81 @@ class DeletedResourcesTest {
         broker.sim.pass(Duration.ofSeconds(5));
 
         assertThat(broker.exists("a")).isFalse();
+    }
+
+    private void deleteWithServer(boolean hangs) {
+        awaitListing();
+        if (hangs) {
+            broker.latency = (what, spec) -> Duration.ofHours(1);
+        } else {
+            broker.failCalls("list");
+        }
+        broker.delete("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aResourceWithoutObjectsGoesTogetherWithItsServer(boolean hangs) {
+        broker.reconciler = Broker::planQueues;
+        broker.declarations = controller -> controller.cleanup("example.com/backup", seen -> Plan.withoutStatus());
+        broker.start();
+        broker.declare("a", 1);
+
+        deleteWithServer(hangs);
+
+        assertThat(broker.exists("a")).isFalse();
+    }
+
+    @Test
+    void aResourceWithObjectsWaitsForItsServer() {
+        broker.reconciler = Broker::planQueues;
+        broker.start();
+        broker.declare("a", 1, "x");
+
+        deleteWithServer(false);
+
+        assertThat(broker.status("a")).contains("each queue can be listed");
+    }
+
+    @Test
+    void aResourceWithoutObjectsWaitsIfAKindOfItsSystemHoldsData() {
+        broker.queueKind = QUEUE.holdsData();
+        broker.reconciler = seen -> Plan.of(new Status(0));
+        broker.start();
+        broker.declare("a", 1);
+
+        deleteWithServer(false);
+
+        assertThat(broker.status("a")).contains("each user can be listed");
+    }
+
+    @Test
+    void aResourceWaitsIfTheListingBeforeItsDeletionHasFailedToo() {
+        broker.reconciler = Broker::planQueues;
+        broker.start();
+        broker.declare("a", 1);
+        broker.failCalls("list");
+        broker.settle();
+
+        broker.delete("a");
+
+        assertThat(broker.status("a")).contains("can be listed");
+    }
+
+    @Test
+    void anObjectThatWasRestoredAfterAnEmptyListingIsDeleted() {
+        broker.reconciler = Broker::planQueues;
+        broker.start();
+        broker.declare("a", 1, "x");
+        broker.declare("a", 1);
+        broker.queues.objects().remove("x");
+        awaitListing();
+
+        broker.queues.objects().put("x", new Queue(1));
+        broker.delete("a");
+
+        assertThat(broker.exists("a")).isFalse();
+        assertThat(broker.queues.objects()).isEmpty();
     }
 
     @Test

@@ -59,6 +59,7 @@ class SeveralServersTest {
     private void letHang(String calls) {
         broker.latency = (what, spec) ->
                 spec.secret().equals("west") && what.startsWith(calls) ? Duration.ofHours(1) : Duration.ZERO;
+        broker.calls.clear();
         editWestern();
         broker.sim.pass(Duration.ofSeconds(3));
     }
@@ -96,8 +97,14 @@ class SeveralServersTest {
         }
 
         broker.sim.pass(DEADLINE.multipliedBy(tenants));
-        assertThat(western).as("each has had its turn").noneMatch(name -> broker.cluster.isReady(TENANT, name));
-        assertThat(western).allMatch(name -> broker.status(name).matches(".*(took longer|no answer within).*"));
+        assertThat(western).noneMatch(name -> broker.cluster.isReady(TENANT, name));
+        assertThat(western)
+                .as("each has had its turn")
+                .allMatch(name -> broker.calls.stream()
+                        .anyMatch(call -> call.what().matches(calls + " (east/default/)?" + name)));
+        assertThat(western)
+                .allMatch(name -> broker.status(name)
+                        .matches(".*(took longer|no answer within|answered the writes for other).*"));
         broker.latency = (what, spec) -> Duration.ZERO;
         broker.sim.pass(Duration.ofMinutes(6));
         assertThat(western).allMatch(name -> broker.cluster.isReady(TENANT, name));

@@ -90,6 +90,9 @@ public record Failure(String step, String reason, String message, Duration atLea
     }
 
     public static Failure of(String step, Throwable why) {
+        if (why instanceof ActionError wrapped) {
+            return of(step, wrapped.error());
+        }
         if (why instanceof KubeApiException && why.getCause() instanceof ApiException cause) {
             return of(step, cause);
         }

@@ -274,6 +274,11 @@ public final class ReconcileAttempt {
         return state == State.RUNNING || state == State.OVERDUE ? end - now : Long.MAX_VALUE;
     }
 
+    /** Tells whether the attempt was abandoned at least that long ago. */
+    public synchronized boolean isAbandonedFor(Duration time, long now) {
+        return state == State.ABANDONED && now - end >= time.toNanos();
+    }
+
     /** The failure of an attempt that is overdue. */
     public synchronized Failure overdue() {
         return Failure.deadline(step, allowed);

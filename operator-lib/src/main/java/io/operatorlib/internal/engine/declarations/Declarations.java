@@ -13,6 +13,7 @@ import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -45,6 +46,7 @@ public record Declarations<S, T>(
         List<KindRef> requestedKinds,
         Function<Resource<S, T>, List<Measure>> gauges,
         int workers,
+        List<CallLimit<S, T>> limits,
         Duration deadline) {
 
     /** A declaration for which {@link Controller} has no component. */
@@ -69,6 +71,7 @@ public record Declarations<S, T>(
                 Carriers.findRequestedKinds(controller),
                 controller.gauges(),
                 controller.workers(),
+                Carriers.findAttached(controller, CallLimit.class),
                 controller.deadline());
     }
 
@@ -100,7 +103,21 @@ public record Declarations<S, T>(
                 requestedKinds,
                 gauges,
                 workers,
+                limits,
                 deadline);
+    }
+
+    /** Tells whether the author has stated the number of workers. */
+    public boolean limitsWorkers() {
+        return workers != Controller.WORKERS || limits.stream().anyMatch(CallLimit.UsualWorkers.class::isInstance);
+    }
+
+    /** The number of concurrent polls that the author has stated last; empty if there is none. */
+    public Optional<Integer> findPollLimit() {
+        return limits.stream()
+                .flatMap(limit ->
+                        limit instanceof CallLimit.Polls<S, T> most ? Stream.of(most.number()) : Stream.empty())
+                .reduce((earlier, later) -> later);
     }
 
     /** Tells whether the reconciler writes by itself, and makes no plans. */

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.Timer;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.queue.Priority;
 import io.operatorlib.internal.queue.QueueMetrics;
 import io.operatorlib.internal.queue.WorkQueue;
@@ -92,8 +93,13 @@ public final class LoopMetrics implements QueueMetrics {
         counter("operatorlib.reconciles.skipped", controller); // deprecated: dashboards may name it
     }
 
-    /** Registers gauges of the current state of the queue and of the running reconciles. */
-    public void follow(WorkQueue<?> keys, Supplier<List<ReconcileAttempt>> running, Scheduler scheduler) {
+    /**
+     * Registers gauges of the current state of the queue and of the running reconciles.
+     *
+     * @param busy leaves out the reconciles that have given up their places, because alerts compare it with the number of workers
+     */
+    public void follow(
+            WorkQueue<?> keys, Supplier<List<ReconcileAttempt>> running, Supplier<Number> busy, Scheduler scheduler) {
         for (Priority priority : Priority.values()) {
             gauge(
                     "workqueue.depth",
@@ -113,16 +119,20 @@ public final class LoopMetrics implements QueueMetrics {
                     .max()
                     .orElse(0));
         });
-        gauge(
-                "controller.runtime.active.workers",
-                controller,
-                () -> running.get().size());
+        gauge("controller.runtime.active.workers", controller, busy);
         gauge(
                 "operatorlib.workers.hanging",
                 controller,
                 () -> running.get().stream()
                         .filter(attempt -> attempt.state() == ReconcileAttempt.State.ABANDONED)
                         .count());
+    }
+
+    /** Registers gauges of the calls that are waiting. */
+    public void followWaiting(Supplier<List<WaitingCall>> reconciles, Supplier<List<WaitingCall>> polls) {
+        String name = "operatorlib.calls.waiting";
+        gauge(name, controller.and("call", "reconcile"), () -> reconciles.get().size());
+        gauge(name, controller.and("call", "poll"), () -> polls.get().size());
     }
 
     /** Registers a gauge of the watched objects that cannot be decoded. */

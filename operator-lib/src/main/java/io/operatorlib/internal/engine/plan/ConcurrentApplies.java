@@ -5,6 +5,7 @@ import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.markers.ApplyGroup;
 import io.operatorlib.internal.engine.objects.StepTargets;
+import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the {@linkplain ApplyGroup groups} of one plan.
  *
  * <p><b>Flow.</b> When the executor reaches the first apply of a group, all are prepared in turn, and those with work left get a thread
- * each. The executor then takes their results in the order of the plan, as if it had sent them one by one.
+ * each, unless the operator is short of threads. The executor then takes their results in the order of the plan, as if it had sent them one by one.
  *
  * <p><b>Guarantees.</b> Each request passes the attempt's own checks and the fence. No request outlives the step, even after an interrupt,
  * so a worker that has ended writes nothing.
@@ -34,12 +35,14 @@ final class ConcurrentApplies {
     private final ReconcileAttempt attempt;
     private final StepTargets targets;
     private final ReusedThreads threads;
+    private final ThreadCeiling ceiling;
     private final Queue<Apply> sent = new ArrayDeque<>();
 
-    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, ReusedThreads threads) {
+    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, ReusedThreads threads, ThreadCeiling ceiling) {
         this.attempt = attempt;
         this.targets = targets;
         this.threads = threads;
+        this.ceiling = ceiling;
     }
 
     /**
@@ -83,15 +86,24 @@ final class ConcurrentApplies {
     }
 
     private void runAll(List<Runnable> work) throws InterruptedException {
-        if (work.size() <= 1) {
+        if (work.size() <= 1 || !ceiling.addOptional(work.size())) {
             work.forEach(Runnable::run);
             return;
         }
         var tasks = new ArrayList<Scheduler.Task>();
         try {
-            work.forEach(each -> tasks.add(threads.fork(each)));
+            work.forEach(each -> tasks.add(threads.fork(() -> runCounted(each))));
         } finally {
+            ceiling.remove(work.size() - tasks.size());
             joinAll(tasks);
+        }
+    }
+
+    private void runCounted(Runnable apply) {
+        try {
+            apply.run();
+        } finally {
+            ceiling.remove(1);
         }
     }
 

@@ -17,6 +17,7 @@ import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.engine.records.InheritedValues;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
@@ -76,6 +77,7 @@ public final class PlanExecutor<S, T> {
             ActionListener listener,
             Scheduler scheduler,
             ReusedThreads applyThreads,
+            ThreadCeiling ceiling,
             Optional<Function<PlanRun<S, T>, PlanRules>> inference,
             boolean sparesCustomKinds) {
         ObjectWriter objects = runner.objects();
@@ -89,7 +91,8 @@ public final class PlanExecutor<S, T> {
                 new Finalizers<>(controller, objects.writer()),
                 listener,
                 scheduler,
-                applyThreads);
+                applyThreads,
+                ceiling);
     }
 
     /** Tells whether the plan for a resource runs as it is stated. A declared cleanup always does. */

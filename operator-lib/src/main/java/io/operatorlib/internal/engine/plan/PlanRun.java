@@ -6,6 +6,7 @@ import io.operatorlib.Step;
 import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.engine.attempt.ActionError;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepListener;
@@ -14,6 +15,7 @@ import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.Scheduler;
@@ -58,7 +60,8 @@ public final class PlanRun<S, T> {
             Finalizers<S, T> finalizers,
             ActionListener listener,
             Scheduler scheduler,
-            ReusedThreads applyThreads) {}
+            ReusedThreads applyThreads,
+            ThreadCeiling ceiling) {}
 
     /** @param unrecorded see {@link #findUnrecordedActions} */
     PlanRun(
@@ -72,7 +75,8 @@ public final class PlanRun<S, T> {
         this.from = from;
         this.plan = plan;
         this.tree = PlanTree.of(plan);
-        this.group = new ConcurrentApplies(attempt, services.runner().objects().targets(), services.applyThreads());
+        this.group = new ConcurrentApplies(
+                attempt, services.runner().objects().targets(), services.applyThreads(), services.ceiling());
         this.actions = PlannedAction.in(tree, from.meta().deleting());
         this.valueSteps = tree.findActive(Node.Value.class);
         this.pruned = services.pruner().prunedBy(tree.findAll(Node.Prune.class));
@@ -273,7 +277,9 @@ public final class PlanRun<S, T> {
     /** Reports a failure, after which the plan is retried. */
     public void fail(String step, Exception why) {
         String where = step + " for " + attempt.key();
-        if (services.scheduler() instanceof StepListener listener
+        if (why instanceof ActionError wrapped) {
+            services.scheduler().caught(where, wrapped.error());
+        } else if (services.scheduler() instanceof StepListener listener
                 && step.startsWith(FailureCauses.PERFORM)
                 && ReferencedObjects.isAnyUnknown(services.controller(), from.seen())) {
             listener.caughtWithoutInput(where, why);

@@ -12,10 +12,12 @@ import io.operatorlib.internal.engine.markers.PruningAction;
 import io.operatorlib.internal.engine.markers.RecordChanges;
 import io.operatorlib.internal.engine.markers.RefusedWrite;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
+import io.operatorlib.internal.engine.markers.ServerCall;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadProgress;
+import io.operatorlib.internal.queue.Shares;
 import java.util.Optional;
 
 /** The rule for one step as its author has stated it. No purpose is inferred from the steps around it. */
@@ -68,6 +70,14 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
                     && !run.from().meta().deleting()
                     && !StatedPruning.mayGo(run, "the object")) {
                 return new Result(StepState.SKIPPED, "a generated Secret is not observed yet", Hold.ALL);
+            }
+            // an action whose record says that it is done makes no call
+            Optional<String> awaited = action.action() instanceof ServerCall call && !passesWaitingStep()
+                    ? call.takeTurn()
+                    : Optional.empty();
+            if (awaited.isPresent()) {
+                run.attempt().repeatAfter(Shares.RECHECK);
+                return Result.waiting("waiting until " + awaited.get(), Hold.ALL);
             }
             perform(name, action);
         } else if (node instanceof Node.Value value && !run.isStored(value.step())) {

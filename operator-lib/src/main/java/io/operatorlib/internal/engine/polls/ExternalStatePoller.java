@@ -1,13 +1,12 @@
 package io.operatorlib.internal.engine.polls;
 
-import com.google.common.collect.ConcurrentHashMultiset;
-import com.google.common.collect.Multiset;
 import com.google.gson.JsonObject;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.declarations.Declarations;
@@ -15,9 +14,10 @@ import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.engine.places.PlaceRules;
+import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.plan.ActionListener;
 import io.operatorlib.internal.engine.plan.PlannedAction;
-import io.operatorlib.internal.engine.polls.ExternalStateTable.Poll;
 import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.systems.ManagedKind;
 import io.operatorlib.internal.engine.systems.ManagedSystems;
@@ -46,6 +46,9 @@ import org.slf4j.Logger;
 public final class ExternalStatePoller<S, T> implements ActionListener {
     private static final Logger LOG = Loggers.get(ExternalStatePoller.class);
 
+    /** Polls spend most of their time waiting for a reply: this many keep the state of hundreds of resources fresh. */
+    public static final int PLACES = 8;
+
     /** The least time between two polls of a source, so that it has time for other clients. */
     private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(50);
 
@@ -57,9 +60,6 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
      * unknown at each edit; a slow one does not hold up the edit.
      */
     private static final Duration AWAITED_AFTER_EDIT = Duration.ofSeconds(1);
-
-    /** A listing can ignore the interrupt at its deadline. Those of one server must not reach the number at which all polls stop. */
-    private static final int OPEN_LISTINGS_OF_SERVER = ExternalStateTable.STUCK / 2;
 
     private static final Duration IDLE_WAIT = Duration.ofHours(1);
 
@@ -78,8 +78,8 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private final PollMonitor monitor;
     private final ExternalStateTable table;
     private final RepeatedActions repeatedActions = new RepeatedActions();
-    private final Shares<Slot> shares = new Shares<>(ExternalStateTable.PARALLEL);
-    private final Multiset<String> openListings = ConcurrentHashMultiset.create();
+    private final PlaceRules places;
+    private final ListingTurns<S, T> turns;
     private final Scheduler.Gate gate;
     private volatile boolean stopped;
 
@@ -93,9 +93,13 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             Consumer<ResourceKey> changed,
             Consumer<ResourceKey> sameAfterAction,
             PollMonitor monitor,
-            Optional<Backoff> retries) {
+            Optional<Backoff> retries,
+            PlaceRules places,
+            Rules rules) {
         this.monitor = monitor;
-        this.table = new ExternalStateTable(retries, this::report);
+        this.table = new ExternalStateTable(retries, places, this::report);
+        this.places = places;
+        this.turns = new ListingTurns<>(places.places(), table, scheduler, rules);
         controller.polls().forEach(declared -> {
             polls.put(declared.type(), declared);
             if (!declared.readsObjects()) {
@@ -215,8 +219,11 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     public void forget(ResourceKey key) {
         allSlots(key).forEach(slot -> {
-            table.forget(slot);
-            leaveShare(slot);
+            turns.leaveLine(slot);
+            // a poll in flight keeps its place at the server until it ends
+            if (!table.forget(slot) && turns.leave(slot)) {
+                gate.open();
+            }
         });
         repeatedActions.forget(key);
         monitor.forget(key);
@@ -302,15 +309,6 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         return systems.find(slot.type()).isPresent();
     }
 
-    /** Hands the slot's place at its server to the next one that still exists. */
-    private void leaveShare(Slot slot) {
-        Optional<Slot> next = shares.leave(slot);
-        while (next.isPresent() && !table.hasten(next.get(), scheduler.nanoTime())) {
-            next = shares.leave(next.get());
-        }
-        next.ifPresent(any -> gate.open());
-    }
-
     /** Sets the polling intervals for the current observation. */
     public void pace(Observed<S, T> seen) {
         if (polls.isEmpty()) {
@@ -329,16 +327,38 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         return table.stuck();
     }
 
+    /** The polls that are waiting for their source. */
+    public List<WaitingCall> listWaiting() {
+        long now = scheduler.nanoTime();
+        return table.listWaiting(now).stream()
+                .map(poll -> new WaitingCall(poll.slot.key(), describe(poll.slot), Duration.ofNanos(now - poll.began)))
+                .toList();
+    }
+
+    /** One line for each listing that waits for a place at its server. */
+    public Stream<String> describeLines() {
+        return turns.waiting().entrySet().stream()
+                .map(each -> each.getKey().key() + ": " + describe(each.getKey()) + " waits for its turn at "
+                        + each.getValue());
+    }
+
+    private String describe(Slot slot) {
+        return (isListing(slot) ? "the listing of " : "the poll of ")
+                + slot.type().getSimpleName();
+    }
+
     private void run() {
         try {
             while (!stopped) {
                 long ticket = gate.ticket();
                 long now = scheduler.nanoTime();
                 giveUp(now);
+                long atMost = Math.min(turns.endGrace(now), IDLE_WAIT.toNanos());
+                updatePlaces(now);
                 for (var next = table.begin(now); next.isPresent(); next = table.begin(now)) {
                     start(next.get());
                 }
-                gate.await(ticket, Duration.ofNanos(table.idleFor(now, IDLE_WAIT.toNanos())));
+                gate.await(ticket, Duration.ofNanos(table.idleFor(now, atMost)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -346,19 +366,43 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         table.inFlight().forEach(Poll::interrupt);
     }
 
+    /** Polls that need the API server keep their places while it is overloaded, as reconciles do. */
+    private void updatePlaces(long now) {
+        boolean overloaded = table.hasWaitingInPlace(now, this::usesApiServer)
+                && !places.overflow().orElseThrow().apiServer().isResponsive();
+        table.updatePlaces(now, poll -> !(overloaded && usesApiServer(poll)));
+    }
+
+    private boolean usesApiServer(Poll poll) {
+        return declarationOf(poll).usesApiServer();
+    }
+
+    private DeclaredPoll<S, T> declarationOf(Poll poll) {
+        return Objects.requireNonNull(polls.get(poll.slot.type()), "a slot has a source");
+    }
+
     private void start(Poll poll) {
-        poll.runsIn(scheduler.fork("poll-" + poll.slot().type().getSimpleName(), () -> poll(poll)));
+        poll.runsIn(scheduler.fork("poll-" + poll.slot.type().getSimpleName(), () -> {
+            try {
+                poll(poll);
+            } finally {
+                table.release(poll);
+            }
+        }));
     }
 
     private void giveUp(long now) {
         for (var late : table.giveUp(RETRY_INTERVAL, now)) {
-            Slot slot = late.poll().slot();
+            Slot slot = late.poll().slot;
             LOG.warn(
                     "a poll of external state has exceeded its deadline object={} fact={}",
                     slot.key(),
                     slot.type().getSimpleName());
+            systems.find(slot.type()).ifPresent(kind -> {
+                kind.noteOverdue(slot.key());
+                turns.noteOverdue(late.poll(), now);
+            });
             late.poll().interrupt();
-            leaveShare(slot);
             if (late.changed()) {
                 changed.accept(slot.key());
             }
@@ -366,7 +410,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     }
 
     private void poll(Poll poll) {
-        Slot slot = poll.slot();
+        Slot slot = poll.slot;
         Optional<StoredObject> resource = observer.selected(slot.key());
         Duration delay = resource.flatMap(any -> systems.find(slot.type()))
                 .map(kind -> kind.untilListing(slot.key()))
@@ -381,7 +425,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         } else {
             poll(poll, resource.get());
         }
-        leaveShare(slot);
+        turns.end(poll);
         gate.open();
     }
 
@@ -394,25 +438,33 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     }
 
     private void poll(Poll poll, StoredObject resource) {
-        Slot slot = poll.slot();
-        var declared = Objects.requireNonNull(polls.get(slot.type()), "a slot has a source");
-        poll.sees(resource.specFingerprint());
+        Slot slot = poll.slot;
+        var declared = declarationOf(poll);
+        poll.spec = resource.specFingerprint();
         @Nullable Observed<S, T> seen = null;
         Polled state;
         try {
             seen = observer.read(resource, outcomes.of(slot.key()), this::shown);
             Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
-            Duration delay = kind.isPresent() ? enterServer(slot, kind.get(), seen) : Duration.ZERO;
-            if (!delay.isZero()) {
-                table.postpone(poll, scheduler.nanoTime() + delay.toNanos());
+            Optional<Polled> result =
+                    kind.isPresent() ? list(poll, kind.get(), seen) : Optional.of(observer.poll(declared, seen));
+            if (result.isEmpty()) {
                 return;
             }
-            state = kind.isPresent() ? list(poll, kind.get(), seen) : observer.poll(declared, seen);
+            state = result.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             state = Polled.failed("interrupted", Cause.Type.SOURCE_FAILED);
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             state = Polled.failed(Cause.Type.SOURCE_FAILED, e);
+        }
+        Polled substitute = poll.substitute;
+        if (state.isError() && substitute != null) {
+            LOG.warn(
+                    "a deletion goes on without a new listing, because the last one was empty object={} state={}",
+                    slot.key(),
+                    slot.type().getSimpleName());
+            state = substitute;
         }
         reportException(slot, state.cause(), seen);
         Duration interval = seen == null ? RETRY_INTERVAL : interval(declared, seen);
@@ -422,30 +474,34 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         ended(poll, state, interval);
     }
 
-    private Polled list(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) throws Exception {
-        Optional<String> server = kind.findShare(seen);
-        int others = server.map(name -> openListings.add(name, 1)).orElse(0);
-        try {
-            return others < OPEN_LISTINGS_OF_SERVER
-                    ? Polled.answer(kind.list(seen, wait -> table.extend(poll, wait)))
-                    : Polled.failed(
-                            "earlier listings of this server still hang: restart the operator if the server works again."
-                                    + " Its client should use the timeout of beginRequest()",
-                            Cause.Type.TIMEOUT);
-        } finally {
-            server.ifPresent(openListings::remove);
-        }
-    }
-
-    /** Returns zero if the listing may call its server now, and otherwise when to ask again at the latest. */
-    private Duration enterServer(Slot slot, ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
+    /**
+     * Lists the objects of a resource, or postpones the poll and returns empty.
+     *
+     * <ol>
+     *   <li>A listing is postponed during a pause for which its server has asked.
+     *   <li>It calls the server if it has a place there.
+     *   <li>Otherwise it stands in the server's line. If that server is silent, it shows a failure meanwhile, because its turn may be
+     *       many timeouts away. A deletion that could go on after a failure waits for one of its own.
+     * </ol>
+     */
+    private Optional<Polled> list(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) throws Exception {
         Duration pause = kind.untilResumed(seen);
-        return !pause.isZero()
-                        || kind.findShare(seen)
-                                .map(server -> shares.enter(slot, server))
-                                .orElse(true)
-                ? pause
-                : Shares.RECHECK;
+        if (!pause.isZero()) {
+            table.postpone(poll, scheduler.nanoTime() + pause.toNanos());
+            return Optional.empty();
+        }
+        Optional<Polled> substitute = kind.findSubstitute(seen).map(Polled::answer);
+        if (turns.enter(poll, kind, seen)) {
+            poll.substitute = substitute.orElse(null);
+            return Optional.of(turns.list(poll, kind, seen));
+        }
+        boolean showsFailure =
+                seen.externalState(poll.slot.type()) instanceof ExternalState.Unknown<?> unknown && !unknown.pending();
+        if (kind.isSilent(poll.slot.key()) && !showsFailure && substitute.isEmpty()) {
+            return Optional.of(Polled.failed(ManagedKind.SILENT, Cause.Type.TIMEOUT));
+        }
+        table.postpone(poll, scheduler.nanoTime() + Shares.RECHECK.toNanos());
+        return Optional.empty();
     }
 
     private void report(Slot slot, Polled result) {
@@ -473,7 +529,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     }
 
     private void ended(Poll poll, Polled state, Duration interval) {
-        Slot slot = poll.slot();
+        Slot slot = poll.slot;
         long now = scheduler.nanoTime();
         var change = table.end(poll, state, interval, now);
         if (!changeable.contains(slot.type())) {

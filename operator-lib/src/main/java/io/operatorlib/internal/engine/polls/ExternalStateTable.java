@@ -6,9 +6,9 @@ import static io.operatorlib.internal.engine.observe.Polled.NOT_YET;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.DelayQueue;
-import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,18 +36,14 @@ import org.jspecify.annotations.Nullable;
  * shown only with the spec that the poll has seen. At most one poll of
  * a slot is in flight, not counting overdue ones.
  *
- * <p><b>Limits.</b> {@link #PARALLEL} polls are in flight at a time. {@link #STUCK} polls may hang after their
- * deadline; then polling stops, and {@link #stuck()} returns true.
+ * <p><b>Limits.</b> {@link PollPlaces} decides how many polls are open at a time.
  */
 final class ExternalStateTable {
-    /** Polls spend most of their time waiting for a reply: this many keep the state of hundreds of resources fresh. */
-    static final int PARALLEL = 8;
-
-    /** Retries of failed polls leave the other places free, because a server that is down often fails only by a timeout. */
-    private static final int PARALLEL_RETRIES = PARALLEL / 2;
-
-    /** Each hanging poll holds a thread forever. */
-    static final int STUCK = 32;
+    /**
+     * How long a slot waits for its overdue poll to end before the next one begins, unless the spec has changed. Otherwise each retry of
+     * a client that ignores interrupts would add a thread. The wait has an end, because such a call may never return.
+     */
+    private static final Duration BLOCKED_WAIT = Duration.ofMinutes(1);
 
     /** While successive actions change nothing, each one waits longer for its poll, like a failed step. */
     private static final Backoff INEFFECTIVE_ACTIONS = Backoff.RECONCILE;
@@ -60,55 +57,17 @@ final class ExternalStateTable {
     private final Set<Poll> inFlight = new LinkedHashSet<>();
     private final Optional<Backoff> retries;
     private final BiConsumer<Slot, Polled> listener;
-    private int stuck;
+    private final PollPlaces places;
 
     /** @param listener gets each result that counts */
-    ExternalStateTable(Optional<Backoff> retries, BiConsumer<Slot, Polled> listener) {
+    ExternalStateTable(Optional<Backoff> retries, PlaceRules rules, BiConsumer<Slot, Polled> listener) {
+        this.places = new PollPlaces(rules);
         this.retries = retries;
         this.listener = listener;
     }
 
     /** One type of external state of one resource. */
     record Slot(ResourceKey key, Class<?> type) {}
-
-    /** One poll in flight. */
-    static final class Poll {
-        private final Slot slot;
-        private final long actions;
-        private final long began;
-        private long deadline;
-        private boolean overdue;
-        private boolean retry;
-        private boolean inputChanged;
-        private volatile @Nullable Long spec;
-        private volatile Scheduler.@Nullable Task task;
-
-        private Poll(Slot slot, long actions, long began, long deadline) {
-            this.slot = slot;
-            this.actions = actions;
-            this.began = began;
-            this.deadline = deadline;
-        }
-
-        Slot slot() {
-            return slot;
-        }
-
-        void sees(long specFingerprint) {
-            spec = specFingerprint;
-        }
-
-        void runsIn(Scheduler.Task thread) {
-            task = thread;
-        }
-
-        void interrupt() {
-            Scheduler.Task thread = task;
-            if (thread != null) {
-                thread.interrupt();
-            }
-        }
-    }
 
     /**
      * A poll that exceeded its deadline.
@@ -138,6 +97,8 @@ final class ExternalStateTable {
         private int changedInputs; // in quick succession
         private long inputChangedAt;
         private @Nullable Poll poll;
+        private @Nullable Poll blocked; // the last overdue poll, while its thread runs
+        private boolean awaitsBlocked;
 
         private Entry(Duration deadline) {
             this.deadline = deadline;
@@ -151,11 +112,12 @@ final class ExternalStateTable {
         }
     }
 
-    /** Drops a slot of a resource that no longer exists. */
-    synchronized void forget(Slot slot) {
-        entries.remove(slot);
+    /** Drops a slot of a resource that no longer exists, and tells whether its poll is still in flight. */
+    synchronized boolean forget(Slot slot) {
+        var entry = entries.remove(slot);
         due.remove(slot);
         dueRetries.remove(slot);
+        return entry != null && entry.poll != null;
     }
 
     /** The state for a resource whose spec has this fingerprint. */
@@ -367,29 +329,56 @@ final class ExternalStateTable {
         }
     }
 
-    /** Begins the next poll that is due, unless too many are in flight. */
+    /** Tells whether a plan waits for the poll of a slot that is in flight, because of an edit, an event or an action. */
+    synchronized boolean isAwaited(Slot slot) {
+        var entry = entries.get(slot);
+        return entry != null && (entry.reports || entry.shown.equals(AFTER_ACTION));
+    }
+
+    /** See {@link PollPlaces#hasWaitingInPlace}. */
+    synchronized boolean hasWaitingInPlace(long now, Predicate<Poll> matches) {
+        return places.hasWaitingInPlace(now, matches);
+    }
+
+    /** See {@link PollPlaces#update}. */
+    synchronized void updatePlaces(long now, Predicate<Poll> mayLeave) {
+        places.update(now, mayLeave);
+    }
+
+    /** Begins the next poll that is due, unless no place is free. */
     synchronized Optional<Poll> begin(long now) {
-        if (inFlight.size() >= PARALLEL || stuck >= STUCK) {
+        if (!places.hasRoom()) {
             return Optional.empty();
         }
-        return takeNext(now).map(slot -> {
+        for (Optional<Slot> next = takeNext(now); next.isPresent(); next = takeNext(now)) {
+            Slot slot = next.get();
             due.remove(slot);
             dueRetries.remove(slot);
             var entry = Objects.requireNonNull(entries.get(slot), "a slot that is due is tracked");
-            var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos());
-            poll.retry = isRetry(slot);
-            entry.poll = poll;
-            entry.reports |= entry.refreshReports;
-            entry.refreshReports = false;
-            entry.postponed = false;
-            entry.refreshBy = null;
-            inFlight.add(poll);
-            return poll;
-        });
+            long blockedUntil = entry.blocked == null ? now : entry.blocked.deadline + BLOCKED_WAIT.toNanos();
+            entry.awaitsBlocked = blockedUntil - now > 0 && entry.editedAt == null;
+            if (!entry.awaitsBlocked) {
+                return Optional.of(begin(slot, entry, now));
+            }
+            due.put(slot, blockedUntil);
+        }
+        return Optional.empty();
+    }
+
+    private Poll begin(Slot slot, Entry entry, long now) {
+        var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos(), isRetry(slot));
+        entry.poll = poll;
+        entry.reports |= entry.refreshReports;
+        entry.refreshReports = false;
+        entry.postponed = false;
+        entry.refreshBy = null;
+        inFlight.add(poll);
+        places.add(poll);
+        return poll;
     }
 
     private Optional<Slot> takeNext(long now) {
-        boolean mayRetry = inFlight.stream().filter(poll -> poll.retry).count() < PARALLEL_RETRIES;
+        boolean mayRetry = places.hasRoomForRetry();
         Optional<Slot> next =
                 dueRetries.stream().findFirst().filter(any -> mayRetry).or(() -> due.poll(now));
         while (!mayRetry && next.filter(this::isRetry).isPresent()) {
@@ -417,8 +406,8 @@ final class ExternalStateTable {
 
     /** Takes a poll out of flight. Returns its entry; null if its result does not count. */
     private @Nullable Entry finish(Poll poll) {
+        release(poll);
         if (poll.overdue) {
-            stuck--;
             return null;
         }
         inFlight.remove(poll);
@@ -428,6 +417,18 @@ final class ExternalStateTable {
         }
         entry.poll = null;
         return entry;
+    }
+
+    /** Frees the place of a poll whose thread ends, also without a result. */
+    synchronized void release(Poll poll) {
+        places.remove(poll);
+        var entry = entries.get(poll.slot);
+        if (entry != null && entry.blocked == poll) {
+            entry.blocked = null;
+            if (entry.awaitsBlocked && entry.poll == null && !entry.acting) {
+                due.putIfEarlier(poll.slot, poll.deadline);
+            }
+        }
     }
 
     /** Stores the result of a poll. */
@@ -468,16 +469,18 @@ final class ExternalStateTable {
             if (poll.deadline - now <= 0) {
                 inFlight.remove(poll);
                 poll.overdue = true;
-                stuck++;
+                boolean runs = places.noteOverdue(poll);
                 boolean changed = false;
                 var entry = entries.get(poll.slot);
                 if (entry != null && entry.poll == poll) {
                     entry.poll = null;
+                    entry.blocked = runs && places.toleratesBlocking() ? poll : null;
                     entry.ended = now;
                     dueUnlessInFlight(entry, poll.slot, now + interval.toNanos());
-                    var unknown =
-                            Polled.failed("no answer within " + entry.deadline.toMillis() + " ms", Cause.Type.TIMEOUT);
-                    changed = reported(entry, show(entry, poll, unknown, now)) != Change.NONE;
+                    Polled state = Objects.requireNonNullElse(
+                            entry.actions == poll.actions ? poll.substitute : null,
+                            Polled.failed("no answer within " + entry.deadline.toMillis() + " ms", Cause.Type.TIMEOUT));
+                    changed = reported(entry, show(entry, poll, state, now)) != Change.NONE;
                 }
                 late.add(new Late(poll, changed));
             }
@@ -507,8 +510,8 @@ final class ExternalStateTable {
 
     /** The nanoseconds until something has to be done; at most the given time. */
     synchronized long idleFor(long now, long atMost) {
-        long idle = atMost;
-        if (inFlight.size() < PARALLEL && stuck < STUCK) {
+        long idle = Math.min(atMost, places.untilUpdate(now, !places.hasRoom() || !dueRetries.isEmpty()));
+        if (places.hasRoom()) {
             idle = Math.min(idle, due.left(now).orElse(atMost));
         }
         for (Poll poll : inFlight) {
@@ -522,8 +525,13 @@ final class ExternalStateTable {
         return List.copyOf(inFlight);
     }
 
-    /** Tells whether polling has stopped because too many polls hang. */
+    /** See {@link PollPlaces#listWaiting}. */
+    synchronized List<Poll> listWaiting(long now) {
+        return places.listWaiting(now);
+    }
+
+    /** Tells whether so many polls hang that the operator should be restarted. */
     synchronized boolean stuck() {
-        return stuck >= STUCK;
+        return places.areTooManyStuck();
     }
 }

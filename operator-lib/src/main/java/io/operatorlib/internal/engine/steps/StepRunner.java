@@ -8,6 +8,7 @@ import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
+import io.operatorlib.internal.engine.attempt.ActionError;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.declarations.Declarations;
@@ -245,6 +246,8 @@ public final class StepRunner<S, T> {
                 attempt.allow(registered.deadline());
                 try (var running = new RunningAction(attempt, writer, codec, from.meta())) {
                     registered.handler().handle(action, from.seen(), running);
+                } catch (Error e) {
+                    throw new ActionError(e);
                 } finally {
                     attempt.allowAgain();
                 }

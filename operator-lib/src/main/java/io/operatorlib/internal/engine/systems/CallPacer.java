@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * Spaces the calls of one external system evenly, in the order in which they ask, and keeps the pause for which the system has asked. Each
- * server has its own turns and its own pause. A system that declares no servers has one, whose key is empty.
+ * server has its own turns, its own pause and its own count of timeouts. A system that declares no servers has one, whose key is empty.
  */
 public final class CallPacer {
     /** A system may recover earlier without telling its clients. */
@@ -24,6 +24,7 @@ public final class CallPacer {
         private boolean hasPaused; // another thread may have read the clock before this server was added
         private long pausedUntil;
         private long listings;
+        private long timeouts; // of listings, in a row
 
         Server(long now) {
             this.next = now;
@@ -99,6 +100,20 @@ public final class CallPacer {
                 servers.values().removeIf(each -> each.isUnused(now));
             }
         }
+    }
+
+    /** Notes the end of a listing that has reached its client. */
+    synchronized void noteListing(String server, boolean timedOut) {
+        Server state = servers.get(server);
+        if (state != null) {
+            state.timeouts = timedOut ? state.timeouts + 1 : 0;
+        }
+    }
+
+    /** How many of the last listings of a server have timed out in a row. */
+    synchronized long countTimeouts(String server) {
+        Server state = servers.get(server);
+        return state == null ? 0 : state.timeouts;
     }
 
     /** An interval with which listings at rest leave half of the calls to edits. */

@@ -2,16 +2,19 @@ package io.operatorlib.internal.engine.systems;
 
 import io.operatorlib.ActionContext;
 import io.operatorlib.internal.engine.markers.PruningAction;
+import io.operatorlib.internal.engine.markers.ServerCall;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The action that makes one write of an external object. Writes with the same description and value are the same action. */
-public final class ExternalWrite implements PruningAction {
+public final class ExternalWrite implements PruningAction, ServerCall {
     /** The value of a deletion. */
     static final Object ABSENT = Optional.empty();
 
     private final String description;
     private final Object value;
+    private final Supplier<Optional<String>> turn;
     private final Body body;
 
     @FunctionalInterface
@@ -19,10 +22,17 @@ public final class ExternalWrite implements PruningAction {
         void run(ActionContext context) throws Exception;
     }
 
-    ExternalWrite(String description, Object value, Body body) {
+    /** @param turn see {@link #takeTurn} */
+    ExternalWrite(String description, Object value, Supplier<Optional<String>> turn, Body body) {
         this.description = description;
         this.value = value;
+        this.turn = turn;
         this.body = body;
+    }
+
+    @Override
+    public Optional<String> takeTurn() {
+        return turn.get();
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.formats.DataRecords;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.queue.Shares.Share;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -140,6 +141,7 @@ final class KindSteps<S, T, D> {
         steps.add(DeprecatedTypes.stepOf(new ExternalWrite(
                 "the creation of " + object,
                 wanted,
+                this::takeTurn,
                 context -> managed.write(
                         from.seen(), password, context, (client, call) -> client.create(call, name, wanted)))));
     }
@@ -210,15 +212,19 @@ final class KindSteps<S, T, D> {
         }
     }
 
-    /** The share of the workers that the added steps need; empty if they make no call, or the system declares no servers. */
-    Optional<String> findShare() {
-        return writes ? managed.findShare(from.seen()) : Optional.empty();
+    /** The share of the workers that the whole plan needs for the added steps; empty if it needs none. */
+    Optional<Share> findShare() {
+        return writes ? managed.findShareOfPlan(from.seen()) : Optional.empty();
+    }
+
+    private Optional<String> takeTurn() {
+        return managed.takeTurnForStep(from.seen());
     }
 
     private ExternalWrite change(String what, String name, Object value, ExternalWrite.Body write) {
-        return new ExternalWrite(what + "the " + kind + " " + name, value, context -> {
+        return new ExternalWrite(what + "the " + kind + " " + name, value, this::takeTurn, context -> {
             if (managed.ageOf(latest).compareTo(RECENT) > 0) {
-                latest = managed.list(from.seen(), wait -> {});
+                latest = managed.list(from.seen(), wait -> {}, () -> false);
             }
             if (!latest.containsKey(name)) {
                 throw new StaleObservationException("the " + kind + " " + name + " is no longer listed");

@@ -55,6 +55,10 @@ public final class Listing extends ForwardingMap<String, Object> {
         });
     }
 
+    Listing withBasis(Basis other) {
+        return new Listing(objects, ended, other);
+    }
+
     Basis basis() {
         return basis;
     }

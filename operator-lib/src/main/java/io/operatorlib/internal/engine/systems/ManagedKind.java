@@ -8,20 +8,24 @@ import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.external.ExternalClient;
+import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.declarations.NeededSecret;
 import io.operatorlib.internal.engine.declarations.SystemSettings;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.queue.Shares.Share;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +41,23 @@ public final class ManagedKind<S, T, D> {
     /** Resources report a longer pause, and sit a shorter one out. */
     private static final Duration SHORT_PAUSE = Duration.ofSeconds(10);
 
+    /**
+     * A server is <em>silent</em> after so many timeouts in a row, which is one round of all its listings. A system that declares no
+     * servers has twice as many places, and may have several servers of which only one is down.
+     */
+    private static final int SILENT_SERVER = 4;
+
+    private static final int SILENT_SYSTEM = 2 * SILENT_SERVER;
+
+    /** Why a listing is unknown that its plan does not wait for. */
+    public static final String SILENT = "the server does not answer: its last listings have all timed out";
+
     private final SystemSettings<S, T> system;
     private final ExternalKind<D> kind;
     private final ExternalClient<D> client;
     private final CallPacer pacer;
+    private final WriteTurns turns;
+    private final Rules rules;
     private final Scheduler scheduler;
     private final Observer<S, T> observer;
     private final Map<ResourceKey, Long> lastWrites = new ConcurrentHashMap<>();
@@ -60,8 +77,12 @@ public final class ManagedKind<S, T, D> {
     ManagedKind(
             DeclaredPoll.ExternalObjects<S, T, D> listing,
             CallPacer pacer,
+            WriteTurns turns,
             Scheduler scheduler,
-            Observer<S, T> observer) {
+            Observer<S, T> observer,
+            Rules rules) {
+        this.turns = turns;
+        this.rules = rules;
         this.observer = observer;
         this.system = listing.system();
         this.kind = listing.kind();
@@ -89,15 +110,62 @@ public final class ManagedKind<S, T, D> {
     /** How long the pause lasts for which the resource's server has asked. */
     public Duration untilResumed(Observed<S, T> seen) {
         String server = findServer(seen);
-        if (!server.equals(findLoad(seen.meta().key()).server())) {
+        Load load = loads.get(seen.meta().key());
+        if (load == null || !server.equals(load.server())) {
             replaceLoad(seen.meta().key(), new Load(server, 0));
         }
         return pacer.untilResumed(server);
     }
 
-    /** The name of the server whose share of the threads a call uses; empty if the system declares no servers. */
-    public Optional<String> findShare(Observed<S, T> seen) {
-        return system.server().map(any -> system.name() + " " + findServer(seen));
+    public boolean hasServers() {
+        return system.server().isPresent();
+    }
+
+    /**
+     * The places that the resource's server has for calls: half of the controller's, or all if the system declares no servers.
+     *
+     * @return empty if only the places of the controller limit the calls
+     */
+    public Optional<Share> findShare(Observed<S, T> seen, int ofController) {
+        if (hasServers()) {
+            return Optional.of(new Share(system.name(), findServer(seen), Math.max(1, ofController / 2)));
+        }
+        return rules.guardsServers() ? Optional.of(new Share(system.name(), "", ofController)) : Optional.empty();
+    }
+
+    /** Under the former rules, a plan with writes waits for its turn before its first step. */
+    Optional<Share> findShareOfPlan(Observed<S, T> seen) {
+        return rules.guardsServers() ? Optional.empty() : findShare(seen, turns.workers());
+    }
+
+    /** Completes "waiting until" for a write; empty if it may begin. */
+    Optional<String> takeTurnForStep(Observed<S, T> seen) {
+        boolean mayBegin = !rules.guardsServers()
+                || turns.moveTo(
+                        seen.meta().key(), findShare(seen, turns.workers()).orElseThrow());
+        return mayBegin
+                ? Optional.empty()
+                : Optional.of(system.name() + " has answered the writes for other resources");
+    }
+
+    /** Tells whether the resource has never been listed, as far as its finalizers show. */
+    public boolean isNew(Observed<S, T> seen) {
+        return isPending(seen)
+                && !seen.meta().finalizers().contains(system.name())
+                && !system.kept().test(seen.resource());
+    }
+
+    /** Tells whether the listings of the resource's server keep timing out. */
+    public boolean isSilent(ResourceKey resource) {
+        Load load = loads.get(resource);
+        return rules.guardsServers()
+                && load != null
+                && pacer.countTimeouts(load.server()) >= (hasServers() ? SILENT_SERVER : SILENT_SYSTEM);
+    }
+
+    /** Notes that the listing of a resource has exceeded its deadline. */
+    public void noteOverdue(ResourceKey resource) {
+        Optional.ofNullable(loads.get(resource)).ifPresent(load -> pacer.noteListing(load.server(), true));
     }
 
     private String findServer(Observed<S, T> seen) {
@@ -128,9 +196,11 @@ public final class ManagedKind<S, T, D> {
     }
 
     boolean isAboutToBeListed(Observed<S, T> seen) {
-        return seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown
-                && unknown.pending()
-                && !isInLongPause(seen);
+        return isPending(seen) && !isInLongPause(seen) && !isSilent(seen.meta().key());
+    }
+
+    private boolean isPending(Observed<S, T> seen) {
+        return seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown && unknown.pending();
     }
 
     boolean isInLongPause(Observed<S, T> seen) {
@@ -141,7 +211,8 @@ public final class ManagedKind<S, T, D> {
     Optional<String> describeUnknown(Observed<S, T> seen) {
         String awaited = "each " + kind + " can be listed: ";
         if (seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown) {
-            return Optional.of(awaited + (unknown.pending() ? RunningCall.PAUSED : unknown.reason()));
+            String whyPending = isSilent(seen.meta().key()) && !isInLongPause(seen) ? SILENT : RunningCall.PAUSED;
+            return Optional.of(awaited + (unknown.pending() ? whyPending : unknown.reason()));
         }
         return seen.deleting() && hasOutdatedListing(seen)
                 ? Optional.of(awaited + RunningCall.PAUSED)
@@ -152,16 +223,42 @@ public final class ManagedKind<S, T, D> {
         return Duration.ofNanos(scheduler.nanoTime() - listing.ended());
     }
 
-    /** @param queued learns of each wait for the rate limit, before it begins */
-    public Listing list(Observed<S, T> seen, Consumer<Duration> queued) throws Exception {
+    /**
+     * @param queued learns of each wait for the rate limit, before it begins
+     * @param isOverdue tells whether {@link #noteOverdue} was called for this listing
+     */
+    public Listing list(Observed<S, T> seen, Consumer<Duration> queued, BooleanSupplier isOverdue) throws Exception {
         RunningCall call = begin(seen, Optional.empty(), system::deadline, queued);
+        boolean timedOut = false;
         try {
             return new Listing(client.list(call), scheduler.nanoTime(), findBasis(seen));
         } catch (Exception e) {
+            timedOut = call.hasTimedOut(e);
             throw call.fail(e);
         } finally {
             replaceLoad(seen.meta().key(), new Load(findServer(seen), call.requests()));
+            if (!isOverdue.getAsBoolean()) {
+                pacer.noteListing(findServer(seen), timedOut);
+            }
         }
+    }
+
+    /**
+     * The listing with which a deletion goes on if the new one fails. A resource without objects can then be deleted together with its
+     * server. An object that was restored since the last listing would stay behind, so a system with data always waits.
+     *
+     * @return empty unless the resource is being deleted, and its last listing was empty
+     */
+    public Optional<Listing> findSubstitute(Observed<S, T> seen) {
+        if (!seen.deleting() || system.kinds().stream().anyMatch(each -> ExternalInternals.holdsData(each.kind()))) {
+            return Optional.empty();
+        }
+        Listing.Basis basis = findBasis(seen);
+        return Listing.of(seen, kind)
+                .filter(last -> last.isEmpty()
+                        && basis.deletesAll()
+                        && last.basis().credentials().equals(basis.credentials()))
+                .map(last -> last.withBasis(basis));
     }
 
     void write(Observed<S, T> seen, Optional<String> password, ActionContext context, Write<D> write) throws Exception {

@@ -6,12 +6,12 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.external.ExternalKind;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
-import io.operatorlib.internal.queue.Shares;
 import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class ManagedSystems<S, T> {
     private final Declarations<S, T> controller;
     private final List<String> cleanups;
-    private final Shares<ResourceKey> workers;
+    private final WriteTurns turns;
     private final Map<Class<?>, ManagedKind<S, T, ?>> kinds = new LinkedHashMap<>();
 
     /**
@@ -36,16 +36,19 @@ public final class ManagedSystems<S, T> {
     public ManagedSystems(
             Declarations<S, T> controller,
             Function<String, CallPacer> pacers,
+            WriteTurns turns,
             Scheduler scheduler,
             Observer<S, T> observer,
-            List<String> cleanups) {
+            List<String> cleanups,
+            Rules rules) {
         this.cleanups = cleanups;
         this.controller = controller;
-        this.workers = new Shares<>(controller.workers());
+        this.turns = turns;
         for (DeclaredPoll.ExternalObjects<S, T, ?> listing : controller.externalKinds()) {
             kinds.put(
                     listing.kind().type(),
-                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), scheduler, observer));
+                    new ManagedKind<>(
+                            listing, pacers.apply(listing.system().name()), turns, scheduler, observer, rules));
         }
     }
 
@@ -75,7 +78,7 @@ public final class ManagedSystems<S, T> {
         return Collections.disjoint(cleanups, seen.meta().finalizers()) ? findNeeded(seen) : kinds.values().stream();
     }
 
-    /** The plan that the executor gets; empty if it has to wait for its turn at a server. Call {@link #leaveServer} afterwards. */
+    /** The plan that the executor gets; empty if it has to wait for its turn at a server. Call {@link WriteTurns#leave} afterwards. */
     public Optional<Plan<T>> expand(Plan<T> plan, Snapshot<S, T> from) {
         if (kinds.isEmpty()) {
             return Optional.of(plan);
@@ -109,14 +112,9 @@ public final class ManagedSystems<S, T> {
                 plan.requeueAfter());
         boolean mayRun = expansion
                 .findShare()
-                .map(server -> workers.enter(from.key(), server))
+                .map(server -> turns.enter(from.key(), server))
                 .orElse(true);
         return mayRun ? Optional.of(expanded) : Optional.empty();
-    }
-
-    /** Ends a resource's turn at its server, if it has one. Returns the resource that has to be reconciled, because the turn is now its own. */
-    public Optional<ResourceKey> leaveServer(ResourceKey resource) {
-        return kinds.isEmpty() ? Optional.empty() : workers.leave(resource);
     }
 
     /** All kinds; for a deleted resource, those whose objects are still to be deleted. */
@@ -150,6 +148,7 @@ public final class ManagedSystems<S, T> {
     }
 
     public void forget(ResourceKey resource) {
+        turns.forget(resource);
         kinds.values().forEach(kind -> kind.forget(resource));
     }
 }

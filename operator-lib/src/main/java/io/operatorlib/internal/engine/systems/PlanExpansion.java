@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.markers.RecordChanges;
 import io.operatorlib.internal.engine.markers.RefusedWrite;
 import io.operatorlib.internal.engine.markers.WaitUntil;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.queue.Shares.Share;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ final class PlanExpansion<S, T> {
     private final Map<Class<?>, Map<String, ExternalApply>> wanted = new LinkedHashMap<>();
     private final Map<Class<?>, KindSteps<S, T, ?>> listed = new LinkedHashMap<>();
     private final Optional<Failure> missingAnswer;
-    private Optional<String> share = Optional.empty();
+    private Optional<Share> share = Optional.empty();
 
     /** @param secrets those in which passwords can be */
     PlanExpansion(
@@ -81,8 +82,8 @@ final class PlanExpansion<S, T> {
         return steps;
     }
 
-    /** The server that gets the first write of the expanded plan, after which the plan waits; empty if no declared server gets one. */
-    Optional<String> findShare() {
+    /** The server that gets the first write of the expanded plan, after which the plan waits; empty if the plan needs no place before it begins. */
+    Optional<Share> findShare() {
         return share;
     }
 

@@ -9,6 +9,7 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.declarations.NeededSecret;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.Scheduler;
+import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -152,6 +154,15 @@ final class RunningCall implements ExternalCall {
     boolean hasUsedUpTimeout() {
         Duration left = lastTimeout.minusNanos(scheduler.nanoTime() - lastRequestAt);
         return requests > 0 && left.compareTo(lastTimeout.dividedBy(10)) <= 0;
+    }
+
+    /** Tells whether the client has failed for lack of an answer: at the deadline, or by a shorter timeout of its own. */
+    boolean hasTimedOut(Exception e) {
+        return hasUsedUpTimeout()
+                || Throwables.getCausalChain(e).stream()
+                        .anyMatch(cause -> cause instanceof TimeoutException
+                                || cause instanceof SocketTimeoutException
+                                || cause instanceof InterruptedException);
     }
 
     void awaitTurn() throws InterruptedException {

@@ -1,0 +1,57 @@
+package io.operatorlib.enginetests.load;
+
+import io.operatorlib.spi.Scheduler;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+
+/** How an outside server answers, and how many calls it has had open. */
+final class Server {
+    enum Health {
+        /** A call takes 20 ms. */
+        WELL,
+        /** A call ends only by an interrupt. */
+        HANGS,
+        /** A call succeeds after {@link #delay}. */
+        SLOW,
+        /** A call fails after {@link #delay}, and ignores interrupts, as JDBC does. */
+        BLOCKS
+    }
+
+    Health health = Health.WELL;
+    Duration delay = Duration.ZERO;
+    int open;
+    int mostOpen;
+
+    void fallSick(Health how, Duration time) {
+        health = how;
+        delay = time;
+        mostOpen = open;
+    }
+
+    void call(Scheduler scheduler) throws IOException, InterruptedException {
+        mostOpen = Math.max(mostOpen, ++open);
+        try {
+            switch (health) {
+                case WELL -> scheduler.sleep(Duration.ofMillis(20));
+                case HANGS -> scheduler.sleep(Duration.ofDays(1));
+                case SLOW -> scheduler.sleep(delay);
+                case BLOCKS -> block(scheduler);
+            }
+        } finally {
+            open--;
+        }
+    }
+
+    private void block(Scheduler scheduler) throws SocketTimeoutException {
+        long end = scheduler.nanoTime() + delay.toNanos();
+        while (end - scheduler.nanoTime() > 0) {
+            try {
+                scheduler.sleep(Duration.ofNanos(end - scheduler.nanoTime()));
+            } catch (InterruptedException ignored) {
+                // a read from a socket goes on
+            }
+        }
+        throw new SocketTimeoutException("Read timed out");
+    }
+}

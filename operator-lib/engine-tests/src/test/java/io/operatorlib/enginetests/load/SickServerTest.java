@@ -1,0 +1,235 @@
+package io.operatorlib.enginetests.load;
+
+import static io.operatorlib.enginetests.load.Crowd.APP;
+import static io.operatorlib.enginetests.load.Crowd.OTHER;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.Defaults;
+import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.enginetests.load.Crowd.Spec;
+import io.operatorlib.enginetests.load.Crowd.Status;
+import io.operatorlib.enginetests.load.Server.Health;
+import io.operatorlib.external.ExternalCall;
+import io.operatorlib.external.ExternalClient;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.external.ExternalSystem;
+import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
+
+/** The plan of each App applies a ConfigMap, and then a topic on the App's broker. A call of a broker has 30 seconds. */
+@LargeOnly
+class SickServerTest {
+    record Topic(int size) {}
+
+    private static final ExternalKind<Topic> TOPIC = ExternalKind.of("topic", Topic.class);
+    private static final String SILENT = "the server does not answer";
+
+    private final Crowd crowd = new Crowd();
+    private final Map<String, Topic> topics = new HashMap<>();
+    private final Map<String, Server> listings = new HashMap<>();
+    private final Map<String, Server> writes = new HashMap<>();
+
+    @AfterEach
+    void close() {
+        crowd.close();
+    }
+
+    private Server listingsOf(String broker) {
+        return listings.computeIfAbsent(broker, any -> new Server());
+    }
+
+    private Server writesOf(String broker) {
+        return writes.computeIfAbsent(broker, any -> new Server());
+    }
+
+    private final class Client implements ExternalClient<Topic> {
+        private final Scheduler scheduler;
+
+        Client(Scheduler scheduler) {
+            this.scheduler = scheduler;
+        }
+
+        @Override
+        public Map<String, Topic> list(ExternalCall call) throws Exception {
+            call.beginRequest();
+            listingsOf(call.spec(Spec.class).server()).call(scheduler);
+            return topics.containsKey(call.owner()) ? Map.of("events", topics.get(call.owner())) : Map.of();
+        }
+
+        @Override
+        public void create(ExternalCall call, String name, Topic wanted) throws Exception {
+            update(call, name, wanted);
+        }
+
+        @Override
+        public void update(ExternalCall call, String name, Topic wanted) throws Exception {
+            writesOf(call.spec(Spec.class).server()).call(scheduler);
+            topics.put(call.owner(), wanted);
+        }
+
+        @Override
+        public void delete(ExternalCall call, String name) {
+            topics.remove(call.owner());
+        }
+    }
+
+    private void start(int count, UnaryOperator<ExternalSystem<Spec, Status>> settings) {
+        crowd.start(scheduler -> Crowd.controller()
+                .manages(settings.apply(ExternalSystem.of(APP, "example.com/broker", meta -> meta.name())
+                        .kind(TOPIC, new Client(scheduler))))
+                .reconcile(seen -> Crowd.planSettings(seen)
+                        .apply(TOPIC, "events", new Topic(seen.spec().size()))));
+        crowd.populate(count);
+    }
+
+    private void start(int count, boolean declaresServers) {
+        start(count, system -> declaresServers ? system.server(app -> app.spec().server()) : system);
+    }
+
+    private Duration timeEditOfTopic(String name) {
+        var wanted = new Topic(crowd.edit(name));
+        return crowd.time(() -> wanted.equals(topics.get(name)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HANGS, false, 8", "HANGS, true, 4", "BLOCKS, false, 8", "BLOCKS, true, 4"})
+    void anEditRunsUpToTheStepOfABrokerThatIsDown(Health health, boolean declaresServers, int places) {
+        start(300, declaresServers);
+        listingsOf("east").fallSick(health, ofSeconds(29));
+        listingsOf("").fallSick(health, ofSeconds(29));
+        crowd.pass(120);
+
+        assertThat(crowd.timeEdit("east-150")).isLessThan(ofSeconds(5));
+        assertThat(crowd.condition("east-150", "Reconciled"))
+                .startsWith("False Waiting")
+                .contains("each topic can be listed", SILENT);
+        crowd.pass(60);
+        assertThat(crowd.countReady()).isZero();
+        assertThat(listingsOf("east").mostOpen).isEqualTo(places);
+        assertThat(crowd.operator().waitingCalls())
+                .contains("App default/east-299: the listing of Topic waits for its turn at example.com/broker");
+
+        listings.values().forEach(server -> server.health = Health.WELL);
+        crowd.awaitAllReady(ofMinutes(2));
+        assertThat(topics).containsEntry("east-150", new Topic(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 8", "true, 4"})
+    void anEditAndANewResourceGoBeforeTheRoutineListingsOfASlowBroker(boolean declaresServers, int places) {
+        start(300, declaresServers);
+        listingsOf("east").fallSick(Health.SLOW, ofSeconds(25));
+        crowd.pass(120);
+
+        assertThat(crowd.timeEdit("east-150")).isLessThanOrEqualTo(ofSeconds(51));
+        crowd.cluster.create(APP, "new", new Spec(1, "east"));
+        assertThat(crowd.time(() -> topics.containsKey("new"))).isLessThanOrEqualTo(ofSeconds(51));
+        assertThat(crowd.countReady()).isGreaterThanOrEqualTo(300);
+        assertThat(listingsOf("east").mostOpen).isEqualTo(places);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HANGS, false, 4", "HANGS, true, 2", "SLOW, false, 4", "SLOW, true, 2"})
+    void aPlanRunsUpToItsWriteWhileOtherWritesWaitForTheBroker(Health health, boolean declaresServers, int places) {
+        start(100, declaresServers);
+        writesOf("east").fallSick(health, ofSeconds(25));
+        crowd.editAll();
+        crowd.pass(20);
+
+        assertThat(crowd.timeEdit("east-90")).isLessThan(ofSeconds(5));
+        assertThat(crowd.condition("east-90", "Reconciled"))
+                .contains("example.com/broker has answered the writes for other resources");
+        assertThat(crowd.operator().waitingCalls())
+                .contains("App default/east-90: a write waits for its turn at example.com/broker");
+        crowd.pass(180);
+        assertThat(writesOf("east").mostOpen).isEqualTo(places);
+
+        writesOf("east").health = Health.WELL;
+        crowd.awaitAllReady(ofMinutes(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 20", "false, 100", "true, 20", "true, 100"})
+    void aBlockingClientHasNoMoreCallsOpenThanUnderTheFormerRules(boolean declaresServers, int count) {
+        int former = countOpenCalls(Defaults.V0_4, declaresServers, count);
+
+        assertThat(countOpenCalls(LatestRules.DEFAULTS, declaresServers, count)).isLessThanOrEqualTo(former);
+    }
+
+    private static int countOpenCalls(Defaults defaults, boolean declaresServers, int count) {
+        var test = new SickServerTest();
+        try (Crowd own = test.crowd) {
+            own.defaults = defaults;
+            test.start(count, declaresServers);
+            test.listingsOf("east").fallSick(Health.BLOCKS, ofSeconds(100));
+            own.pass(600);
+            return test.listingsOf("east").mostOpen;
+        }
+    }
+
+    @Test
+    @ShortCase
+    void twoSickBrokersLeaveRoomForAThird() {
+        start(12, true);
+        crowd.create(12, "west");
+        crowd.awaitAllReady(ofMinutes(1));
+        listingsOf("east").fallSick(Health.HANGS, Duration.ZERO);
+        listingsOf("west").fallSick(Health.HANGS, Duration.ZERO);
+        crowd.pass(65);
+
+        assertThat(timeEditOfTopic(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
+        assertThat(crowd.condition(OTHER, "Reconciled")).doesNotContain(SILENT);
+    }
+
+    @Test
+    void retriesLeaveHalfOfThePlacesOfASystemThatDeclaresNoServers() {
+        start(20, false);
+        listingsOf("east").fallSick(Health.HANGS, Duration.ZERO);
+        crowd.pass(300);
+
+        assertThat(listingsOf("east").open).isEqualTo(4);
+        assertThat(timeEditOfTopic(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
+    }
+
+    @Test
+    void aStartBehindARateLimitChangesNoCondition() {
+        start(100, system -> system.callsPerSecond(5));
+        listingsOf("east").fallSick(Health.SLOW, ofSeconds(10));
+        int writesBefore = crowd.cluster.mutationsByOperator().size();
+
+        crowd.sim.crash();
+        crowd.pass(300);
+
+        assertThat(crowd.countReady()).isEqualTo(101);
+        assertThat(crowd.cluster.mutationsByOperator().stream().skip(writesBefore))
+                .noneMatch(request -> request.resource().equals("apps"));
+    }
+
+    @Test
+    void aCleanupWaitsForTheBrokerAndSaysSo() {
+        start(100, false);
+        listingsOf("east").fallSick(Health.HANGS, Duration.ZERO);
+        crowd.pass(120);
+
+        crowd.cluster.delete(APP, "east-50");
+        crowd.pass(120);
+        assertThat(crowd.condition("east-50", "Reconciled"))
+                .contains("each topic can be listed", "remove the finalizer");
+        assertThat(topics).containsKey("east-50");
+
+        listingsOf("east").health = Health.WELL;
+        assertThat(crowd.time(() -> !crowd.exists("east-50"))).isLessThan(ofMinutes(2));
+        assertThat(topics).doesNotContainKey("east-50");
+    }
+}

@@ -1,0 +1,166 @@
+package io.operatorlib.enginetests.load;
+
+import static io.operatorlib.enginetests.load.Crowd.APP;
+import static io.operatorlib.enginetests.load.Crowd.OTHER;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.load.Crowd.Spec;
+import io.operatorlib.enginetests.load.Crowd.Status;
+import io.operatorlib.enginetests.load.Server.Health;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.LargeOnly;
+import testsupport.ShortCase;
+
+/** Each App polls a server every ten seconds, with a deadline of five. The other App has a server that always answers. */
+@LargeOnly
+class SlowPollsTest {
+    record Check(boolean works) {}
+
+    private final Crowd crowd = new Crowd();
+    private final Server server = new Server();
+    private boolean otherWorks = true;
+
+    @AfterEach
+    void close() {
+        crowd.close();
+    }
+
+    private void start(int count, UnaryOperator<Controller<Spec, Status>> limits) {
+        crowd.start(scheduler -> limits.apply(Crowd.controller())
+                .polls(Check.class, ofSeconds(10), seen -> {
+                    if (seen.spec().server().isEmpty()) {
+                        return new Check(otherWorks);
+                    }
+                    server.call(scheduler);
+                    return new Check(true);
+                })
+                .reconcile(seen -> {
+                    boolean works = seen.externalState(Check.class)
+                            .known()
+                            .filter(Check::works)
+                            .isPresent();
+                    return Plan.of(new Status(0))
+                            .apply(Crowd.settings(seen, "settings"))
+                            .condition(Condition.ready(works, "Checked", ""));
+                }));
+        crowd.populate(count);
+    }
+
+    private Duration timeChangeOfOther() {
+        otherWorks = !otherWorks;
+        return crowd.time(() -> crowd.cluster.isReady(APP, OTHER) == otherWorks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HANGS, 0", "SLOW, 4", "BLOCKS, 60"})
+    void aChangeShowsWithinTwoRoundsBesideThreeHundredSlowPolls(Health health, int seconds) {
+        start(300, controller -> controller);
+        server.fallSick(health, ofSeconds(seconds));
+        crowd.pass(10);
+
+        for (int round = 0; round < 4; round++) {
+            assertThat(timeChangeOfOther()).isLessThanOrEqualTo(ofSeconds(20));
+            crowd.pass(15);
+        }
+        assertThat(crowd.timeEdit(OTHER)).isLessThan(ofSeconds(10));
+        assertThat(crowd.operator().healthy()).isTrue();
+
+        server.health = Health.WELL;
+        crowd.awaitAllReady(ofMinutes(3));
+    }
+
+    @Test
+    @ShortCase
+    void pollsThatIgnoreTheirInterruptCauseNoRestartAndKeepOneThreadEach() {
+        start(40, controller -> controller);
+        server.fallSick(Health.BLOCKS, ofSeconds(60));
+
+        assertThat(crowd.countUnhealthySeconds(600)).isZero();
+        assertThat(server.mostOpen).isEqualTo(40);
+        assertThat(timeChangeOfOther()).isLessThanOrEqualTo(ofSeconds(11));
+    }
+
+    @Test
+    void pollsThatNeverEndCauseARestartAfterSomeMinutes() {
+        start(40, controller -> controller);
+        server.fallSick(Health.BLOCKS, ofDays(1));
+
+        assertThat(crowd.time(() -> !crowd.operator().healthy())).isBetween(ofMinutes(5), ofMinutes(6));
+        assertThat(crowd.operator().problems()).contains("too many polls of external state for app hang");
+    }
+
+    @Test
+    void theFormerRulesAskForARestartAtOnce() {
+        crowd.defaults = Defaults.V0_4;
+        start(40, controller -> controller);
+        server.fallSick(Health.BLOCKS, ofSeconds(60));
+
+        assertThat(crowd.time(() -> !crowd.operator().healthy())).isLessThan(ofMinutes(1));
+    }
+
+    @Test
+    void aResourceRecoversFromOnePollThatNeverEnds() {
+        start(1, controller -> controller);
+        server.fallSick(Health.BLOCKS, ofDays(1));
+        crowd.pass(20);
+        assertThat(crowd.operator().waitingCalls())
+                .singleElement()
+                .asString()
+                .startsWith("App default/east-0: the poll of Check has waited for ");
+        assertThat(crowd.gauge("operatorlib.calls.waiting", "call", "poll")).isEqualTo(1);
+
+        server.health = Health.WELL;
+
+        crowd.awaitAllReady(ofMinutes(1));
+    }
+
+    @Test
+    void anEditIsPolledWhileTheLastPollIsBlocked() {
+        start(1, controller -> controller);
+        server.fallSick(Health.BLOCKS, ofDays(1));
+        crowd.pass(20);
+
+        crowd.cluster.edit(APP, "east-0", spec -> new Spec(1, ""));
+
+        crowd.awaitAllReady(ofSeconds(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V0_6, 3", "V0_6, 8", "V0_6, 20", "V0_4, 3"})
+    void aStatedNumberOfPollsIsAHardLimitAlsoForThoseAfterTheirDeadline(Defaults defaults, int limit) {
+        crowd.defaults = defaults;
+        start(40, controller -> controller.concurrentPolls(limit));
+        server.fallSick(Health.BLOCKS, ofSeconds(20));
+
+        assertThat(crowd.countUnhealthySeconds(120)).isZero();
+        assertThat(server.mostOpen).isEqualTo(limit);
+    }
+
+    @Test
+    void aStatedLimitThatStuckPollsHaveUsedUpCausesARestart() {
+        start(5, controller -> controller.concurrentPolls(2));
+        server.fallSick(Health.BLOCKS, ofDays(1));
+
+        assertThat(crowd.time(() -> !crowd.operator().healthy())).isBetween(ofMinutes(5), ofMinutes(6));
+    }
+
+    @Test
+    void aLimitMustAllowAPoll() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Crowd.controller().concurrentPolls(0))
+                .withMessageContaining("at least one");
+    }
+}

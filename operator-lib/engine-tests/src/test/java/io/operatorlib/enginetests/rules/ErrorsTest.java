@@ -1,0 +1,105 @@
+package io.operatorlib.enginetests.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.Condition;
+import io.operatorlib.Defaults;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
+import java.io.IOException;
+import java.util.ServiceConfigurationError;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** An {@code Error} of the author's code is reported as an exception is. */
+class ErrorsTest {
+    record Register() implements ExternalAction {}
+
+    private static final String TEXT = "dns/Driver";
+
+    private final Apps apps = new Apps();
+    private boolean fails;
+
+    @AfterEach
+    void close() {
+        apps.close();
+    }
+
+    static Stream<Error> errors() {
+        return Stream.of(
+                new NoClassDefFoundError(TEXT),
+                new StackOverflowError(TEXT),
+                new AssertionError(TEXT),
+                new ServiceConfigurationError(TEXT, new IOException("no such file")));
+    }
+
+    private void start(Defaults defaults, Error error) {
+        apps.start(
+                defaults,
+                Apps.controller()
+                        .handles(Register.class, (action, seen, context) -> {
+                            if (fails) {
+                                throw error;
+                            }
+                        })
+                        .cleanup(Apps.FINALIZER, seen -> {
+                            if (fails) {
+                                throw error;
+                            }
+                            return Plan.withoutStatus();
+                        })
+                        .reconcile(seen -> Plan.of(new Apps.Status(0))
+                                .run(new Register())
+                                .condition(Condition.ready(true, "Registered", ""))));
+        apps.declare("a", "one");
+        fails = true;
+    }
+
+    private void assertThatStepFails(Error error) {
+        apps.declare("a", "two");
+
+        assertThat(apps.reconciled("a"))
+                .startsWith("False " + error.getClass().getSimpleName())
+                .contains("Perform Register", TEXT);
+        assertThat(apps.condition("a", "Ready")).doesNotStartWith("True");
+        assertThat(apps.sim.escaped()).isNotEmpty().allMatch(line -> line.contains(error.toString()));
+
+        fails = false;
+        apps.settle();
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @ParameterizedTest
+    @MethodSource("errors")
+    void anErrorInAnActionFailsItsStepAndTheSimulationSeesIt(Error error) {
+        start(LatestRules.DEFAULTS, error);
+
+        assertThatStepFails(error);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void thatHoldsUnderAllRules(Defaults defaults) {
+        var error = new NoClassDefFoundError(TEXT);
+        start(defaults, error);
+
+        assertThatStepFails(error);
+    }
+
+    @ParameterizedTest
+    @MethodSource("errors")
+    void anErrorInACleanupIsReportedAndKeepsTheResource(Error error) {
+        start(LatestRules.DEFAULTS, error);
+
+        apps.delete("a");
+        assertThat(apps.reconciled("a")).startsWith("False").contains(TEXT);
+
+        fails = false;
+        apps.settle();
+        assertThat(apps.exists("a")).isFalse();
+    }
+}

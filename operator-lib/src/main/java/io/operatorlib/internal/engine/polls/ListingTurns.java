@@ -1,0 +1,135 @@
+package io.operatorlib.internal.engine.polls;
+
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import io.operatorlib.ExternalState.Cause;
+import io.operatorlib.Observed;
+import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
+import io.operatorlib.internal.engine.systems.ManagedKind;
+import io.operatorlib.internal.queue.Shares;
+import io.operatorlib.internal.queue.Shares.Rank;
+import io.operatorlib.internal.queue.Shares.Share;
+import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Limits the listings that one controller has open at each server of its external systems.
+ *
+ * <p><b>Flow.</b> A listing takes a place of its server, or stands in the server's line without a thread. It leaves the place when it ends,
+ * or shortly after its deadline if it ignores the interrupt. The next listing of the line is then made due.
+ */
+final class ListingTurns<S, T> {
+    /** A client that ignores the interrupt usually has a timeout that ends at about the same time. Until then its connection is open. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final int polls;
+    private final ExternalStateTable table;
+    private final Scheduler scheduler;
+    private final Rules rules;
+    private final Shares<Slot> shares = new Shares<>();
+    private final Multiset<Share> open = ConcurrentHashMultiset.create();
+
+    /** The overdue listings that still have their places, with the end of their grace, the earliest first. */
+    private final Map<Poll, Long> overdue = new LinkedHashMap<>();
+
+    /** @param polls the controller's places for polls */
+    ListingTurns(int polls, ExternalStateTable table, Scheduler scheduler, Rules rules) {
+        this.polls = polls;
+        this.table = table;
+        this.scheduler = scheduler;
+        this.rules = rules;
+    }
+
+    /** Tells whether the listing may call its server now. Otherwise it stands in the line. */
+    boolean enter(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
+        return kind.findShare(seen, polls)
+                .map(share -> shares.enter(poll.slot, share, rank(poll, kind, seen)))
+                .orElse(true);
+    }
+
+    /** After a start, plans wait for all listings. Only those of new resources go first then, so that edits can pass the others. */
+    private Rank rank(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
+        if (!rules.guardsServers()) {
+            return Rank.ROUTINE;
+        }
+        if (table.isAwaited(poll.slot) || kind.isNew(seen)) {
+            return Rank.AWAITED;
+        }
+        return poll.isRetry ? Rank.RETRY : Rank.ROUTINE;
+    }
+
+    /** Lists the objects, unless too many earlier listings of the server have ignored the interrupt at their deadline. */
+    Polled list(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) throws Exception {
+        Optional<Share> share = kind.findShare(seen, polls);
+        // one of several servers must not get the operator restarted
+        int most = kind.hasServers() ? PollPlaces.MOST_STUCK / 2 : PollPlaces.MOST_STUCK;
+        int others = share.map(server -> open.add(server, 1)).orElse(0);
+        try {
+            return others < Math.max(most, share.map(Share::places).orElse(0))
+                    ? Polled.answer(kind.list(seen, wait -> table.extend(poll, wait), () -> poll.overdue))
+                    : Polled.failed(
+                            "earlier listings of this server still hang: restart the operator if the server works again."
+                                    + " Its client should use the timeout of beginRequest()",
+                            Cause.Type.TIMEOUT);
+        } finally {
+            share.ifPresent(open::remove);
+        }
+    }
+
+    /** Called at the deadline of a listing, before it is interrupted. */
+    void noteOverdue(Poll poll, long now) {
+        synchronized (overdue) {
+            overdue.put(poll, rules.guardsServers() ? now + GRACE.toNanos() : now);
+        }
+    }
+
+    /** Takes the places from the listings whose grace has ended, and returns the nanoseconds until the next one's does. */
+    long endGrace(long now) {
+        while (true) {
+            Poll first;
+            synchronized (overdue) {
+                var entry = overdue.entrySet().stream().findFirst();
+                if (entry.isEmpty() || entry.get().getValue() - now > 0) {
+                    return entry.map(next -> next.getValue() - now).orElse(Long.MAX_VALUE);
+                }
+                first = entry.get().getKey();
+            }
+            end(first);
+        }
+    }
+
+    /** Called when the thread of a poll ends. */
+    void end(Poll poll) {
+        boolean hasPlace;
+        synchronized (overdue) {
+            // after the grace, the slot's place may be that of a later poll
+            hasPlace = overdue.remove(poll) != null || !poll.overdue;
+        }
+        if (hasPlace) {
+            var unused = leave(poll.slot);
+        }
+    }
+
+    /** Hands the slot's place to the next listing that still exists, and returns whether there is one. */
+    boolean leave(Slot slot) {
+        Optional<Slot> next = shares.leave(slot);
+        while (next.isPresent() && !table.hasten(next.get(), scheduler.nanoTime())) {
+            next = shares.leave(next.get());
+        }
+        return next.isPresent();
+    }
+
+    void leaveLine(Slot slot) {
+        shares.leaveLine(slot);
+    }
+
+    /** The listings that stand in a line, each with the name of its system. */
+    Map<Slot, String> waiting() {
+        return shares.waiting();
+    }
+}

@@ -35,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> A comparison is due after the interval, an edit of the spec, a change of the alarm or the members, or a restart of a member → if
  * hashes differ, they are read again a little later → only the same answers twice are a finding.
  *
- * <p><b>Limits.</b> Results are kept in memory, so each cluster is compared once after a start of the operator.
+ * <p><b>Limits.</b> Results are kept in memory, so each cluster is compared once after a start of the operator. {@link #PARALLEL}
+ * comparisons run at a time. The last of those places is kept for a cluster that waits for its comparison to add or remove a member, so that
+ * a repair does not wait for all other clusters after a start.
  */
 public final class ComparisonObserver implements ExternalStateSource<ClusterSpec, ClusterStatus, Comparison> {
     /** The time for a member's hash at the first attempt. It is short, because a member that is cut off holds up changes for so long. */
@@ -44,7 +46,7 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
     /** For one comparison of the largest cluster. */
     public static final Duration DEADLINE = PER_MEMBER.multipliedBy(EtcdCluster.LARGEST_SIZE + 1);
 
-    /** Half of the polls that the library runs at a time: the others are left for observing members. */
+    /** Each comparison reads the whole database of its members. It is also half of the library's places for polls. */
     private static final int PARALLEL = 4;
 
     /** A member that is deleting compacted revisions can have another hash than the others, but not the same one twice. */
@@ -117,7 +119,7 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
         var left = Voters.comparable(seen)
                 .map(voters -> Duration.between(seen.now(), dueAt(seen, voters, last(seen))))
                 .orElse(NOT_DUE);
-        var least = isBusy() ? WHILE_BUSY : AT_ONCE;
+        var least = isBusy(seen) ? WHILE_BUSY : AT_ONCE;
         return left.compareTo(least) < 0 ? least : left;
     }
 
@@ -166,7 +168,7 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
     public Comparison poll(Observed<ClusterSpec, ClusterStatus> seen) {
         var last = last(seen);
         var due = Voters.comparable(seen).filter(voters -> !seen.now().isBefore(dueAt(seen, voters, last)));
-        if (due.isEmpty() || !begin()) {
+        if (due.isEmpty() || !begin(seen)) {
             return last.result();
         }
         try {
@@ -264,12 +266,20 @@ public final class ComparisonObserver implements ExternalStateSource<ClusterSpec
         return attempt.result();
     }
 
-    private synchronized boolean isBusy() {
-        return running >= PARALLEL;
+    private synchronized boolean isBusy(Observed<ClusterSpec, ?> seen) {
+        return running >= PARALLEL || (running == PARALLEL - 1 && !holdsUpMembers(seen));
     }
 
-    private synchronized boolean begin() {
-        if (isBusy()) {
+    /** Tells whether the cluster lacks a member, has one too many, or has to replace a corrupt one. */
+    private static boolean holdsUpMembers(Observed<ClusterSpec, ?> seen) {
+        return Voters.of(seen)
+                .filter(voters -> voters.alarmed()
+                        || !Objects.equals(seen.spec().size(), voters.names().size()))
+                .isPresent();
+    }
+
+    private synchronized boolean begin(Observed<ClusterSpec, ?> seen) {
+        if (isBusy(seen)) {
             return false;
         }
         running++;

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"strings"
+	"time"
 
 	"sigs.k8s.io/yaml"
 )
@@ -22,7 +23,9 @@ var (
 )
 
 func newClient() *http.Client {
-	return &http.Client{Transport: &http.Transport{TLSClientConfig: tlsConfig, MaxIdleConnsPerHost: 16, DisableCompression: true}}
+	// The server closes an idle connection after 90 seconds, and a write that meets that moment fails.
+	return &http.Client{Transport: &http.Transport{
+		TLSClientConfig: tlsConfig, MaxIdleConnsPerHost: 16, DisableCompression: true, IdleConnTimeout: time.Minute}}
 }
 
 func loadKubeconfig() {

@@ -41,7 +41,8 @@ func (o *operator) limitSeats() float64 {
 	call("POST", flowControl+"flowschemas", fmt.Sprintf(
 		`{"metadata":{"name":%q},"spec":{"priorityLevelConfiguration":{"name":%[1]q},"distinguisherMethod":{"type":"ByUser"},
 		"rules":[{"subjects":[{"kind":"ServiceAccount","serviceAccount":{"namespace":%[1]q,"name":%q}}],
-		"resourceRules":[{"verbs":["*"],"apiGroups":["*"],"resources":["*"],"namespaces":["*"],"clusterScope":true}]}]}}`, o.id, accountName))
+		"resourceRules":[{"verbs":["*"],"apiGroups":["*"],"resources":["*"],"namespaces":["*"],"clusterScope":true}],
+		"nonResourceRules":[{"verbs":["*"],"nonResourceURLs":["*"]}]}]}}`, o.id, accountName))
 	var seats float64
 	o.poll("gets no priority level", func() bool {
 		seats = o.readFlowControl("nominal_limit_seats")

@@ -7,6 +7,8 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"io"
+	"os"
 	"sync"
 	"time"
 )
@@ -52,23 +54,36 @@ type namespace struct {
 func newNamespace(id string) *namespace {
 	n := &namespace{id: id, seen: map[string]object{}, changed: make(chan struct{}, 1)}
 	call("POST", "/api/v1/namespaces", fmt.Sprintf(`{"metadata":{"name":%q}}`, id))
-	events := json.NewDecoder(open(newClient(), "GET", n.path("gadgets")+"?watch=1&resourceVersion=0&timeoutSeconds=86400", ""))
+	client := newClient()
+	watch := func() io.ReadCloser {
+		return open(client, "GET", n.path("gadgets")+"?watch=1&resourceVersion=0&timeoutSeconds=86400", "")
+	}
+	events := watch()
 	go func() {
-		for {
-			var event struct{ Object object }
-			if err := events.Decode(&event); err != nil {
-				fail("the driver's watch of %s has ended: %v", id, err)
-			}
-			n.mutex.Lock()
-			n.seen[event.Object.Metadata.Name] = event.Object
-			n.mutex.Unlock()
-			select {
-			case n.changed <- struct{}{}:
-			default:
-			}
+		for ; ; events = watch() {
+			// The server ends a watch whose client falls behind, as on a busy machine. The next one begins with all objects.
+			fmt.Fprintf(os.Stderr, "the driver's watch of %s starts again: %v\n", id, n.follow(events))
 		}
 	}()
 	return n
+}
+
+// follow records the events of a watch, and returns why it has ended.
+func (n *namespace) follow(watch io.ReadCloser) error {
+	defer watch.Close()
+	for events := json.NewDecoder(watch); ; {
+		var event struct{ Object object }
+		if err := events.Decode(&event); err != nil {
+			return err
+		}
+		n.mutex.Lock()
+		n.seen[event.Object.Metadata.Name] = event.Object
+		n.mutex.Unlock()
+		select {
+		case n.changed <- struct{}{}:
+		default:
+		}
+	}
 }
 
 func (n *namespace) path(resource string) string {

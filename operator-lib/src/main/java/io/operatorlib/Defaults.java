@@ -52,7 +52,9 @@ public enum Defaults {
      * As {@link #V0_4}, with these differences. Release 0.5.0 added no rules.
      *
      * <ul>
-     *   <li>A reconcile or a poll that waits for a slow call does not hold up those of other resources.
+     *   <li>A slow reconcile or poll lets the next one begin, unless the controller states its {@linkplain Controller#workers(int) workers} or
+     *       its {@linkplain Controller#concurrentPolls polls}. A plan runs up to the step of an external system that is busy or down.
+     *   <li>Calls that ignore their interrupt make the operator unhealthy only after five minutes.
      * </ul>
      */
     V0_6

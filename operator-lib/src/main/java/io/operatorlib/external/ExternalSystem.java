@@ -82,6 +82,9 @@ public final class ExternalSystem<S, T> {
      * gets at most half of the controller's concurrent polls, and half of its workers for writes; one worker cannot be shared. The
      * {@linkplain #callsPerSecond rate limit} and the {@linkplain RetryAfterException pause} then hold for each server apart.
      *
+     * <p>Before {@link io.operatorlib.Defaults#V0_6}, and with a stated number of workers or polls, two servers that hang take all
+     * places. While 16 listings of a server hang despite their interrupt, its further listings fail at once.
+     *
      * <pre>{@code
      * system.server(app -> app.meta().namespace() + "/" + app.spec().brokerSecret())
      * }</pre>

@@ -103,6 +103,9 @@ public final class ElectedEngine implements RunningOperator {
         while (!ended) {
             try {
                 ended = mine.stopWork(leadership.leads() ? time : Duration.ZERO);
+                if (!ended && mine.hasHangingWork()) {
+                    scheduler.sleep(STOP_RETRY_DELAY); // a stop does not wait for such threads
+                }
             } catch (InterruptedException cutOff) {
                 time = Duration.ZERO;
                 continue;

@@ -331,7 +331,12 @@ public final class Engine implements RunningOperator {
             tasks.forEach(Scheduler.Task::interrupt);
             ended = join(tasks, AFTER_INTERRUPT);
         }
-        return ended && loops.stream().allMatch(ControllerLoop::ended);
+        return ended && !hasHangingWork();
+    }
+
+    /** Tells whether a reconcile has ignored the interrupt at its deadline, and still runs. */
+    boolean hasHangingWork() {
+        return !loops.stream().allMatch(ControllerLoop::ended);
     }
 
     private boolean join(List<Scheduler.Task> tasks, Duration atMost) throws InterruptedException {

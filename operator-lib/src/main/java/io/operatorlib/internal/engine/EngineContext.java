@@ -150,7 +150,7 @@ final class EngineContext {
     PlaceRules placesOfWorkers(Declarations<?, ?> controller) {
         return new PlaceRules(
                 controller.workers(),
-                findOverflow().filter(any -> !controller.limitsWorkers()),
+                findOverflow(controller).filter(any -> !controller.limitsWorkers()),
                 settings.rules().toleratesBlockingCalls());
     }
 
@@ -160,12 +160,12 @@ final class EngineContext {
                 .map(limit -> new PlaceRules(limit, Optional.empty(), /* toleratesBlocking= */ true))
                 .orElseGet(() -> new PlaceRules(
                         ExternalStatePoller.PLACES,
-                        findOverflow(),
+                        findOverflow(controller),
                         settings.rules().toleratesBlockingCalls()));
     }
 
-    private Optional<PlaceRules.Overflow> findOverflow() {
-        return apiServer.map(load -> new PlaceRules.Overflow(ceiling, load));
+    private Optional<PlaceRules.Overflow> findOverflow(Declarations<?, ?> controller) {
+        return apiServer.map(load -> new PlaceRules.Overflow(ceiling, load, KindRef.of(controller.kind())));
     }
 
     /** The resources of a kind that its controllers may see. */

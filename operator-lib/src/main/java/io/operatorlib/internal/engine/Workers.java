@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -218,7 +219,8 @@ final class Workers {
                 enforceDeadline(worker, attempt, now);
             }
         }
-        if (hasWaitingInPlace(now) && rules.overflow().orElseThrow().apiServer().isResponsive()) {
+        Optional<ResourceKey> waiting = findWaitingInPlace(now);
+        if (waiting.isPresent() && rules.overflow().orElseThrow().admitsCallOfApiServer(waiting.get())) {
             for (int freed = moveUnderCeiling(now); freed > 0; freed--) {
                 startOne();
             }
@@ -251,8 +253,15 @@ final class Workers {
         return rules.overflow().isPresent() && placed.stream().allMatch(worker -> worker.attempt != null);
     }
 
-    private synchronized boolean hasWaitingInPlace(long now) {
-        return needsPlace() && placed.stream().anyMatch(worker -> isWaiting(worker.attempt, now));
+    /** A resource whose reconcile is waiting in a place that is needed. */
+    private synchronized Optional<ResourceKey> findWaitingInPlace(long now) {
+        if (!needsPlace()) {
+            return Optional.empty();
+        }
+        return attemptsOf(placed).stream()
+                .filter(attempt -> isWaiting(attempt, now))
+                .map(ReconcileAttempt::key)
+                .findFirst();
     }
 
     private static boolean isWaiting(@Nullable ReconcileAttempt attempt, long now) {

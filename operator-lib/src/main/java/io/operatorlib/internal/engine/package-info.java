@@ -9,6 +9,7 @@
  *   <li>{@code caches} and {@code observe}: what the caches show of a resource
  *   <li>{@code crds}: the installed CRDs, and the resources that are held back because of them
  *   <li>{@code attempt}: one reconcile attempt, with its deadline and its result
+ *   <li>{@code places}: when a slow reconcile or poll lets the next one begin
  *   <li>{@code plan}: carrying out a plan; the manual's page on the architecture lists the packages that it uses
  *   <li>{@code polls}: polling the state of external systems
  *   <li>{@code monitor}: metrics, log, explanations, and the search for lost resources

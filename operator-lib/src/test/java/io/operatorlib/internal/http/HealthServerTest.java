@@ -38,6 +38,7 @@ class HealthServerTest {
         private boolean healthy = true;
         private boolean ready = true;
         private List<String> problems = List.of();
+        private List<String> waiting = List.of();
 
         @Override
         public boolean stop(Duration atMost) {
@@ -57,6 +58,11 @@ class HealthServerTest {
         @Override
         public List<String> problems() {
             return problems;
+        }
+
+        @Override
+        public List<String> waitingCalls() {
+            return waiting;
         }
 
         @Override
@@ -140,6 +146,13 @@ class HealthServerTest {
     }
 
     @Test
+    void theWaitingCallsAreListedOneToALine() throws Exception {
+        assertThat(ask("GET", "/debug/waiting").body()).isEqualTo("no call is waiting\n");
+        operator.waiting = List.of("first", "second");
+        assertThat(ask("GET", "/debug/waiting").body()).isEqualTo("first\nsecond\n");
+    }
+
+    @Test
     void theReplyDoesNotWaitForTheBodyOfTheRequest() throws IOException {
         try (var socket =
                 new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
@@ -151,12 +164,18 @@ class HealthServerTest {
         }
     }
 
+    /** The status of both debug pages, which must be the same. */
     private static int debug(String from, String to, int port) throws IOException {
+        int status = debug(from, to, port, "/debug/objects/greetings/hello");
+        assertThat(debug(from, to, port, "/debug/waiting")).isEqualTo(status);
+        return status;
+    }
+
+    private static int debug(String from, String to, int port, String path) throws IOException {
         try (var socket = new Socket()) {
             socket.bind(new InetSocketAddress(from, 0));
             socket.connect(new InetSocketAddress(to, port));
-            socket.getOutputStream()
-                    .write("GET /debug/objects/greetings/hello HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
             String status = new BufferedReader(
                             new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
                     .readLine();

@@ -1,5 +1,6 @@
 package io.operatorlib.postgres.sim;
 
+import com.google.common.collect.Sets;
 import com.google.gson.JsonParser;
 import io.operatorlib.postgres.Asking;
 import io.operatorlib.postgres.InstanceState;
@@ -22,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,12 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
 
     /** Whether a network policy keeps the operator from the agents. */
     boolean unreachable;
+
+    /** How long a signed question waits for an instance that does not answer. With zero, its port is closed. */
+    Duration silence = Duration.ZERO;
+
+    /** The instances for which a question has waited. */
+    final Set<String> waitedFor = new TreeSet<>();
 
     ModelInstances(Sim sim, SimCluster cluster, PostgresModel world) {
         this.sim = sim;
@@ -176,7 +185,7 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
     Function<String, Asking> asking(SimPorts ports) {
         return token -> (addresses, revision) -> {
             ports.scheduler().sleep(ROUND_TRIP);
-            return ports.call("asks " + addresses.keySet(), () -> {
+            Instances found = ports.call("asks " + addresses.keySet(), () -> {
                 var answers = new TreeMap<String, InstanceState>();
                 addresses.forEach((name, address) -> Optional.ofNullable(byAddress.get(address))
                         .filter(running -> !unreachable && running.answers() && running.token.equals(token))
@@ -186,6 +195,12 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
                         .ifPresent(state -> answers.put(name, state)));
                 return new Instances(answers);
             });
+            if (!silence.isZero() && !token.isEmpty() && found.answers().size() < addresses.size()) {
+                waitedFor.addAll(
+                        Sets.difference(addresses.keySet(), found.answers().keySet()));
+                ports.scheduler().sleep(silence);
+            }
+            return found;
         };
     }
 }

@@ -8,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.postgres.Operators;
 import io.operatorlib.postgres.PostgresOperator;
+import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A simulated cluster with the PostgreSQL operator, a kubelet, and instances on the model of PostgreSQL; the rules that
@@ -66,9 +68,15 @@ final class TestCluster {
     }
 
     TestCluster(Sim sim, InstallManifestRbac role) {
+        this(sim, role, UnaryOperator.identity());
+    }
+
+    /** @param kubeletsView lets a test hide pods from the kubelet */
+    TestCluster(Sim sim, InstallManifestRbac role, UnaryOperator<KubeApi> kubeletsView) {
         this(
                 sim,
                 role,
+                kubeletsView,
                 (cluster, instances) -> cluster.operator(
                         ports -> Operators.create(instances.asking(ports)).start(ports.environment())));
     }
@@ -109,6 +117,14 @@ final class TestCluster {
 
     /** @param operator starts the operator */
     private TestCluster(Sim sim, InstallManifestRbac role, BiConsumer<SimCluster, ModelInstances> operator) {
+        this(sim, role, UnaryOperator.identity(), operator);
+    }
+
+    private TestCluster(
+            Sim sim,
+            InstallManifestRbac role,
+            UnaryOperator<KubeApi> kubeletsView,
+            BiConsumer<SimCluster, ModelInstances> operator) {
         this.sim = sim;
         cluster = role.cluster(sim);
         world = new PostgresModel(sim, true);
@@ -125,7 +141,9 @@ final class TestCluster {
         var settings =
                 KubeletSettings.ofNode("node").events(false).backoff(Duration.ofMillis(500), Duration.ofSeconds(5));
         cluster.program(
-                "kubelet", ports -> new Kubelet(ports.kubeApi(), ports.scheduler(), containers, settings).run());
+                "kubelet",
+                ports -> new Kubelet(kubeletsView.apply(ports.kubeApi()), ports.scheduler(), containers, settings)
+                        .run());
         operator.accept(cluster, instances);
     }
 

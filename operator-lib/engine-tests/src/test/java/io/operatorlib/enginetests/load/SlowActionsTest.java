@@ -15,6 +15,8 @@ import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
 import io.operatorlib.enginetests.load.Server.Health;
 import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.leader.LeaderElection;
+import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -139,6 +141,25 @@ class SlowActionsTest {
         editAllWhile(Health.BLOCKS, ofMinutes(2));
 
         assertThat(crowd.countUnhealthySeconds(600)).isZero();
+    }
+
+    @Test
+    void aReplicaThatLosesItsLeaseWaitsForItsBlockedActionsAndLeadsAgain() {
+        crowd.extension =
+                operator -> operator.leaderElection(LeaderElection.lease("apps").namespace("default"));
+        start(10, controller -> controller);
+        editAllWhile(Health.BLOCKS, ofSeconds(80));
+        crowd.pass(40);
+
+        var outage = new ApiFault.Partition();
+        crowd.sim.begin(outage);
+        crowd.pass(20);
+        crowd.sim.end(outage);
+        server.health = Health.WELL;
+
+        assertThat(crowd.countUnhealthySeconds(60)).isZero();
+        assertThat(server.mostOpen).isEqualTo(10);
+        assertThat(crowd.timeEdit("east-0")).isLessThanOrEqualTo(ofSeconds(1));
     }
 
     @Test

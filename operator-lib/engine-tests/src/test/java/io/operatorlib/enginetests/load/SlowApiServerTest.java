@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Condition;
+import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.LatestRules;
@@ -15,8 +16,10 @@ import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
+import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.SimPorts;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +105,47 @@ class SlowApiServerTest {
             assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
             crowd.awaitAllReady(ofMinutes(1));
         }
+    }
+
+    /** Returns the most reconciles that wait at a time in half a minute, while each write of the crowd takes two seconds. */
+    private static double countMostWaiting(Crowd.Network reads) {
+        try (var crowd = new Crowd()) {
+            crowd.start(scheduler -> Crowd.controller().reconcile(Crowd::planSettings));
+            crowd.populate(100);
+            letWebhookWait(crowd, ofSeconds(2), true);
+            Crowd.Network writes = crowd.network;
+            crowd.network = (request, ports) -> (request.method().mutating() ? writes : reads).send(request, ports);
+            crowd.editAll();
+            double most = 0;
+            for (int second = 0; second < 30; second++) {
+                crowd.pass(1);
+                most = Math.max(most, crowd.gauge("operatorlib.calls.waiting", "call", "reconcile"));
+            }
+            return most;
+        }
+    }
+
+    @Test
+    void aServerThatAnswersOnlySomeRequestsQuicklyGetsNoFurtherReconciles() {
+        var count = new AtomicInteger();
+
+        assertThat(countMostWaiting((request, ports) -> ports.kubeApi().send(request)))
+                .isGreaterThan(20);
+        assertThat(countMostWaiting((request, ports) -> {
+                    await(ofSeconds(count.incrementAndGet() % 2), request, ports);
+                    return ports.kubeApi().send(request);
+                }))
+                .isEqualTo(Controller.WORKERS);
+    }
+
+    @Test
+    void neitherDoesOneThatRefusesSomeRequests() {
+        var count = new AtomicInteger();
+
+        assertThat(countMostWaiting((request, ports) -> count.incrementAndGet() % 4 == 0
+                        ? ApiFault.Refuse.tooManyRequests(ofSeconds(1)).response()
+                        : ports.kubeApi().send(request)))
+                .isLessThanOrEqualTo(2 * Controller.WORKERS);
     }
 
     private record Start(Duration took, long leaders) {}

@@ -1,5 +1,8 @@
 package io.operatorlib.internal.engine.places;
 
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
 import java.util.Optional;
 
 /**
@@ -10,6 +13,15 @@ import java.util.Optional;
  * @param toleratesBlocking whether a call that ignores its interrupt is stuck only after {@link CallTimes#STUCK}, and not at once
  */
 public record PlaceRules(int places, Optional<Overflow> overflow, boolean toleratesBlocking) {
-    /** Where a call goes on that gives up its place. All controllers of an operator share both. */
-    public record Overflow(ThreadCeiling ceiling, ApiServerLoad apiServer) {}
+    /**
+     * Where a call goes on that gives up its place. All controllers of an operator share the ceiling and the API server.
+     *
+     * @param kind that of the controller
+     */
+    public record Overflow(ThreadCeiling ceiling, ApiServerLoad apiServer, KindRef kind) {
+        /** Tells whether a waiting call that needs the API server may give up its place. A full ceiling needs no probe. */
+        public boolean admitsCallOfApiServer(ResourceKey resource) {
+            return ceiling.hasRoom() && apiServer.isResponsive(new ObjectRef(kind, resource));
+        }
+    }
 }

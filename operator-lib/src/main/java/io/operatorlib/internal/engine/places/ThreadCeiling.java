@@ -18,6 +18,10 @@ public final class ThreadCeiling {
         this.ceiling = ceiling;
     }
 
+    synchronized boolean hasRoom() {
+        return used < ceiling;
+    }
+
     /** Counts the thread of a waiting call, and returns false if there is no room for it. */
     public synchronized boolean addWaitingCall() {
         return add(1, ceiling);

@@ -368,8 +368,9 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** Polls that need the API server keep their places while it is overloaded, as reconciles do. */
     private void updatePlaces(long now) {
-        boolean overloaded = table.hasWaitingInPlace(now, this::usesApiServer)
-                && !places.overflow().orElseThrow().apiServer().isResponsive();
+        boolean overloaded = table.findWaitingInPlace(now, this::usesApiServer)
+                .filter(poll -> !places.overflow().orElseThrow().admitsCallOfApiServer(poll.slot.key()))
+                .isPresent();
         table.updatePlaces(now, poll -> !(overloaded && usesApiServer(poll)));
     }
 

@@ -6,11 +6,14 @@ import static io.operatorlib.internal.engine.observe.Polled.NOT_YET;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.internal.engine.places.CallTimes;
 import io.operatorlib.internal.engine.places.PlaceRules;
+import io.operatorlib.internal.engine.polls.Poll.Outlook;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.DelayQueue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,7 +56,10 @@ final class ExternalStateTable {
 
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
-    private final Set<Slot> dueRetries = new LinkedHashSet<>();
+
+    /** The slots that are due, but whose outlook the places did not admit. */
+    private final Map<Outlook, Set<Slot>> deferred = new EnumMap<>(Outlook.class);
+
     private final Set<Poll> inFlight = new LinkedHashSet<>();
     private final Optional<Backoff> retries;
     private final BiConsumer<Slot, Polled> listener;
@@ -85,6 +91,7 @@ final class ExternalStateTable {
         private int ineffectiveActions; // in a row, each with a poll between them
         private int polls; // since the last action
         private long failures; // of polls, in a row
+        private boolean wasSlow; // the last poll
         private boolean showsEffect;
         private boolean reports; // the next poll causes a reconcile whatever it finds
         private long began; // of the last poll that has ended
@@ -115,8 +122,7 @@ final class ExternalStateTable {
     /** Drops a slot of a resource that no longer exists, and tells whether its poll is still in flight. */
     synchronized boolean forget(Slot slot) {
         var entry = entries.remove(slot);
-        due.remove(slot);
-        dueRetries.remove(slot);
+        removeDue(slot);
         return entry != null && entry.poll != null;
     }
 
@@ -144,8 +150,7 @@ final class ExternalStateTable {
                 entry.before = entry.shown;
             }
             entry.shown = AFTER_ACTION;
-            due.remove(slot);
-            dueRetries.remove(slot);
+            removeDue(slot);
         }
     }
 
@@ -335,9 +340,9 @@ final class ExternalStateTable {
         return entry != null && (entry.reports || entry.shown.equals(AFTER_ACTION));
     }
 
-    /** See {@link PollPlaces#hasWaitingInPlace}. */
-    synchronized boolean hasWaitingInPlace(long now, Predicate<Poll> matches) {
-        return places.hasWaitingInPlace(now, matches);
+    /** See {@link PollPlaces#findWaitingInPlace}. */
+    synchronized Optional<Poll> findWaitingInPlace(long now, Predicate<Poll> matches) {
+        return places.findWaitingInPlace(now, matches);
     }
 
     /** See {@link PollPlaces#update}. */
@@ -352,8 +357,7 @@ final class ExternalStateTable {
         }
         for (Optional<Slot> next = takeNext(now); next.isPresent(); next = takeNext(now)) {
             Slot slot = next.get();
-            due.remove(slot);
-            dueRetries.remove(slot);
+            removeDue(slot);
             var entry = Objects.requireNonNull(entries.get(slot), "a slot that is due is tracked");
             long blockedUntil = entry.blocked == null ? now : entry.blocked.deadline + BLOCKED_WAIT.toNanos();
             entry.awaitsBlocked = blockedUntil - now > 0 && entry.editedAt == null;
@@ -366,7 +370,7 @@ final class ExternalStateTable {
     }
 
     private Poll begin(Slot slot, Entry entry, long now) {
-        var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos(), isRetry(slot));
+        var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos(), findOutlook(slot));
         entry.poll = poll;
         entry.reports |= entry.refreshReports;
         entry.refreshReports = false;
@@ -378,19 +382,35 @@ final class ExternalStateTable {
     }
 
     private Optional<Slot> takeNext(long now) {
-        boolean mayRetry = places.hasRoomForRetry();
-        Optional<Slot> next =
-                dueRetries.stream().findFirst().filter(any -> mayRetry).or(() -> due.poll(now));
-        while (!mayRetry && next.filter(this::isRetry).isPresent()) {
-            dueRetries.add(next.orElseThrow());
-            next = due.poll(now);
+        for (var waiting : deferred.entrySet()) {
+            if (!waiting.getValue().isEmpty() && places.admits(waiting.getKey())) {
+                return waiting.getValue().stream().findFirst();
+            }
         }
-        return next;
+        for (Optional<Slot> next = due.poll(now); next.isPresent(); next = due.poll(now)) {
+            Outlook outlook = findOutlook(next.get());
+            if (places.admits(outlook)) {
+                return next;
+            }
+            deferred.computeIfAbsent(outlook, any -> new LinkedHashSet<>()).add(next.get());
+        }
+        return Optional.empty();
     }
 
-    private boolean isRetry(Slot slot) {
+    private Outlook findOutlook(Slot slot) {
         var entry = entries.get(slot);
-        return retries.isPresent() && entry != null && entry.failures > 0 && entry.editedAt == null;
+        if (entry == null || entry.editedAt != null) {
+            return Outlook.QUICK;
+        }
+        if (retries.isPresent() && entry.failures > 0) {
+            return Outlook.RETRY;
+        }
+        return entry.wasSlow ? Outlook.SLOW : Outlook.QUICK;
+    }
+
+    private void removeDue(Slot slot) {
+        due.remove(slot);
+        deferred.values().forEach(slots -> slots.remove(slot));
     }
 
     /** What a poll means for the reconciler. */
@@ -493,6 +513,7 @@ final class ExternalStateTable {
         boolean sameAgain = entry.shown.equals(AFTER_ACTION) && state.equals(entry.before);
         entry.shown = state;
         entry.spec = poll.spec;
+        entry.wasSlow = now - poll.began >= CallTimes.SLOW.toNanos();
         entry.failures = state.isError() ? entry.failures + 1 : 0;
         retryEarly(entry, poll.slot);
         listener.accept(poll.slot, state);
@@ -510,7 +531,8 @@ final class ExternalStateTable {
 
     /** The nanoseconds until something has to be done; at most the given time. */
     synchronized long idleFor(long now, long atMost) {
-        long idle = Math.min(atMost, places.untilUpdate(now, !places.hasRoom() || !dueRetries.isEmpty()));
+        boolean placeNeeded = !places.hasRoom() || deferred.values().stream().anyMatch(slots -> !slots.isEmpty());
+        long idle = Math.min(atMost, places.untilUpdate(now, placeNeeded));
         if (places.hasRoom()) {
             idle = Math.min(idle, due.left(now).orElse(atMost));
         }

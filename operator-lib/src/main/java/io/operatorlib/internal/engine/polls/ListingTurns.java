@@ -60,7 +60,7 @@ final class ListingTurns<S, T> {
         if (table.isAwaited(poll.slot) || kind.isNew(seen)) {
             return Rank.AWAITED;
         }
-        return poll.isRetry ? Rank.RETRY : Rank.ROUTINE;
+        return poll.outlook == Poll.Outlook.RETRY ? Rank.RETRY : Rank.ROUTINE;
     }
 
     /** Lists the objects, unless too many earlier listings of the server have ignored the interrupt at their deadline. */

@@ -7,6 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One poll, from its beginning until its thread ends. The lock of its {@link ExternalStateTable} guards the fields that are not volatile. */
 final class Poll {
+    /** What the last poll of the slot lets expect. The first poll, and the one after an edit, count as quick. */
+    enum Outlook {
+        /** The last poll has failed. */
+        RETRY,
+        /** The last poll has had to wait for its answer. */
+        SLOW,
+        QUICK
+    }
+
     final Slot slot;
 
     /** The number of actions on the resource before the poll. */
@@ -14,8 +23,7 @@ final class Poll {
 
     final long began;
 
-    /** Whether the last poll of the slot has failed. */
-    final boolean isRetry;
+    final Outlook outlook;
 
     long deadline;
     boolean inputChanged;
@@ -31,12 +39,12 @@ final class Poll {
 
     private volatile Scheduler.@Nullable Task task;
 
-    Poll(Slot slot, long actions, long began, long deadline, boolean isRetry) {
+    Poll(Slot slot, long actions, long began, long deadline, Outlook outlook) {
         this.slot = slot;
         this.actions = actions;
         this.began = began;
         this.deadline = deadline;
-        this.isRetry = isRetry;
+        this.outlook = outlook;
     }
 
     void runsIn(Scheduler.Task thread) {

@@ -3,8 +3,10 @@ package io.operatorlib.internal.engine.polls;
 import io.operatorlib.internal.engine.places.CallTimes;
 import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.internal.engine.polls.Poll.Outlook;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -38,9 +40,26 @@ final class PollPlaces {
         return placed.size() < rules.places() && (rules.toleratesBlocking() || !areTooManyStuck());
     }
 
-    /** Retries of failed polls leave half of the places free, because a server that is down often fails only by a timeout. */
-    boolean hasRoomForRetry() {
-        return placed.stream().filter(poll -> poll.isRetry).count() < Math.max(1, rules.places() / 2);
+    /**
+     * Tells whether a poll may take one of the free places.
+     *
+     * <ol>
+     *   <li>Retries leave half of the places to others, because a server that is down often fails only by a timeout.
+     *   <li>Where waiting polls give up their places, slow polls and retries together leave a quarter. Otherwise each quick poll would
+     *       queue behind a whole round of slow ones, and a failover that takes ten polls would take ten rounds.
+     * </ol>
+     */
+    boolean admits(Outlook outlook) {
+        if (outlook == Outlook.RETRY && count(other -> other == Outlook.RETRY) >= Math.max(1, rules.places() / 2)) {
+            return false;
+        }
+        return outlook == Outlook.QUICK
+                || rules.overflow().isEmpty()
+                || count(other -> other != Outlook.QUICK) < rules.places() - rules.places() / 4;
+    }
+
+    private long count(Predicate<Outlook> matches) {
+        return placed.stream().filter(poll -> matches.test(poll.outlook)).count();
     }
 
     void add(Poll poll) {
@@ -71,10 +90,14 @@ final class PollPlaces {
         }
     }
 
-    /** Tells whether a poll that matches is waiting, and still has its place. */
-    boolean hasWaitingInPlace(long now, Predicate<Poll> matches) {
-        return rules.overflow().isPresent()
-                && placed.stream().anyMatch(poll -> isWaiting(poll, now) && matches.test(poll));
+    /** A poll that matches, is waiting, and could give up its place. */
+    Optional<Poll> findWaitingInPlace(long now, Predicate<Poll> matches) {
+        if (rules.overflow().isEmpty()) {
+            return Optional.empty();
+        }
+        return placed.stream()
+                .filter(poll -> isWaiting(poll, now) && matches.test(poll))
+                .findFirst();
     }
 
     /** Takes the places from the waiting polls that may leave them, and finds those that have become stuck. */

@@ -7,6 +7,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.FreePorts;
@@ -51,6 +53,34 @@ final class PostgresServer implements AutoCloseable {
 
     void stop() {
         run("pg_ctl", "stop", "-m", "immediate");
+    }
+
+    /** Stops or continues all processes of the server. While they are stopped, the kernel still accepts connections. */
+    void freeze(boolean frozen) throws IOException {
+        long postmaster = Long.parseLong(
+                Files.readAllLines(folder.resolve("data/postmaster.pid")).get(0));
+        Command.of("kill", frozen ? "-STOP" : "-CONT", postmaster).run().successful();
+        // a backend may end before it gets the signal
+        ProcessHandle.of(postmaster)
+                .orElseThrow()
+                .children()
+                .forEach(child -> Command.of("kill", frozen ? "-STOP" : "-CONT", child.pid())
+                        .run());
+    }
+
+    /** The connections that clients have open, as the kernel sees them. */
+    long countConnections() throws IOException {
+        var established = Pattern.compile("\\s*\\d+: (\\w+:\\w+) \\w+:%04X 01 .*".formatted(port));
+        var sockets = new ArrayList<>(Files.readAllLines(Path.of("/proc/net/tcp")));
+        if (Files.exists(Path.of("/proc/net/tcp6"))) {
+            sockets.addAll(Files.readAllLines(Path.of("/proc/net/tcp6")));
+        }
+        return sockets.stream()
+                .map(established::matcher)
+                .filter(Matcher::matches)
+                .map(socket -> socket.group(1))
+                .distinct()
+                .count();
     }
 
     private ChildProcess run(String program, Object... arguments) {

@@ -103,6 +103,7 @@ public final class SettingOperator {
                         .referencesLocal(
                                 labelled, setting -> Set.of(setting.spec().pod()))
                         .pollsPods(Entry.class, Duration.ofSeconds(10), Duration.ofSeconds(15), SettingOperator::read)
+                        .concurrentPolls(16) // each one starts a process in a pod
                         .handles(Put.class, SettingOperator::put)
                         .reconcile(SettingOperator::reconcile));
     }

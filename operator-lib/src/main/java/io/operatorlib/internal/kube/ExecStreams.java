@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,14 @@ import java.util.zip.Deflater;
  * if its own connection to the container runtime breaks. Over SPDY, the status comes from the runtime itself.
  *
  * <p><b>Flow.</b> The client opens its streams, which starts the command. When the server has accepted the stream for the input, another thread
- * writes it. The command has ended when the server has sent its status, and has ended its streams or the connection.
+ * writes it. Pings keep the connection in use while the command is silent. The command has ended when the server has sent its status, and has ended its streams or the connection.
  *
  * <p><b>Limits.</b> Kubernetes uses no flow control, and the headers of the server's frames are not read.
  */
 final class ExecStreams {
+    /** As often as kubectl pings. Load balancers close a connection that has been idle, some after 20 seconds. */
+    static final Duration PING_INTERVAL = Duration.ofSeconds(5);
+
     private static final int STATUS = 1; // a client's streams have odd numbers
     private static final int STDOUT = 3;
     private static final int STDERR = 5;
@@ -41,6 +45,7 @@ final class ExecStreams {
     private static final int SYN_STREAM = 0x8003_0001;
     private static final int SYN_REPLY = 0x8003_0002;
     private static final int RST_STREAM = 0x8003_0003;
+    private static final int PING = 0x8003_0006;
 
     // the second word of every frame: the flags and the length
     private static final int FIN = 0x0100_0000;
@@ -60,6 +65,7 @@ final class ExecStreams {
     private final ByteArrayOutputStream stderr = new ByteArrayOutputStream();
     private final Map<Integer, ByteArrayOutputStream> open =
             new HashMap<>(Map.of(STATUS, status, STDOUT, stdout, STDERR, stderr));
+    private volatile boolean ended;
 
     ExecStreams(InputStream in, OutputStream out, String input) {
         this.in = new DataInputStream(new BufferedInputStream(in));
@@ -71,9 +77,11 @@ final class ExecStreams {
      * Runs the command, and returns a reply of {@link PodRequests}, or the runtime's error.
      *
      * @param background runs the writer of the input, because a program may print before it reads on
+     * @param later runs a task in another thread after {@link #PING_INTERVAL}
      */
-    ApiResponse run(Consumer<Runnable> background) throws IOException {
+    ApiResponse run(Consumer<Runnable> background, Consumer<Runnable> later) throws IOException {
         openStreams();
+        later.accept(() -> ping(1, later));
         try {
             while (!open.isEmpty()) {
                 readFrame(background);
@@ -83,8 +91,24 @@ final class ExecStreams {
             }
         } catch (IOException e) {
             // the runtime sends the status after all output, so the status alone tells whether something is missing
+        } finally {
+            ended = true;
         }
         return decodeStatus();
+    }
+
+    /** A client's pings have odd numbers. The server sends each one back, which {@link #readFrame} skips. */
+    private void ping(int number, Consumer<Runnable> later) {
+        if (ended) {
+            return;
+        }
+        try {
+            writeFrame(
+                    PING, 0, ByteBuffer.allocate(Integer.BYTES).putInt(number).flip());
+            later.accept(() -> ping(number + 2, later));
+        } catch (IOException e) {
+            // the reader notices a broken connection
+        }
     }
 
     private void openStreams() throws IOException {
@@ -125,7 +149,7 @@ final class ExecStreams {
         }
     }
 
-    private void writeFrame(int head, int flags, ByteBuffer body) throws IOException {
+    private synchronized void writeFrame(int head, int flags, ByteBuffer body) throws IOException {
         int length = body.remaining();
         out.write(ByteBuffer.allocate(2 * Integer.BYTES + length)
                 .putInt(head)

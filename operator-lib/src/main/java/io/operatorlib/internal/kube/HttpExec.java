@@ -74,6 +74,11 @@ final class HttpExec {
                 .build();
     }
 
+    /** Tells whether a call is that of a command. */
+    static boolean isCommand(Call call) {
+        return call.request().header("Upgrade") != null;
+    }
+
     /** Runs the command, and closes the connection at the deadline at the latest. */
     ApiResponse run(Duration deadline) {
         threads.execute(() -> {
@@ -108,8 +113,10 @@ final class HttpExec {
         } else if (request.tooLate(System.nanoTime())) { // the command starts only when its streams are opened
             throw new IOException("too late to be started");
         } else {
+            Executor later =
+                    CompletableFuture.delayedExecutor(ExecStreams.PING_INTERVAL.toSeconds(), TimeUnit.SECONDS, threads);
             reply.complete(new ExecStreams(socket.getInputStream(), socket.getOutputStream(), command.input())
-                    .run(threads::execute));
+                    .run(threads::execute, later::execute));
         }
         throw new IOException("the reply is complete"); // makes OkHttp close and release the connection
     }

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.operatorlib.CommandResult;
 import io.operatorlib.spi.ApiResponse;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -56,9 +60,35 @@ class ExecStreamsTest {
         }
     }
 
+    @Test
+    void aSilentCommandIsPingedUntilItHasEnded() throws IOException {
+        var timers = new ArrayDeque<Runnable>();
+        var sent = new ByteArrayOutputStream();
+        var silence = new InputStream() {
+            @Override
+            public int read() {
+                sent.reset();
+                timers.remove().run();
+                timers.remove().run();
+                return -1;
+            }
+        };
+        var fromServer = new SequenceInputStream(silence, new ByteArrayInputStream(session(SUCCESS)));
+
+        try (ApiResponse reply = new ExecStreams(fromServer, sent, "").run(Runnable::run, timers::add)) {
+            assertThat(reply.ok()).isTrue();
+        }
+        timers.remove().run();
+
+        var pings = ByteBuffer.allocate(24);
+        pings.asIntBuffer().put(new int[] {PING, 4, 1, PING, 4, 3});
+        assertThat(sent.toByteArray()).isEqualTo(pings.array());
+        assertThat(timers).isEmpty();
+    }
+
     private static ApiResponse run(byte[] fromServer) throws IOException {
         return new ExecStreams(new ByteArrayInputStream(fromServer), OutputStream.nullOutputStream(), "")
-                .run(Runnable::run);
+                .run(Runnable::run, ping -> {});
     }
 
     private byte[] session(String status) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +58,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each request uses its own connection (HTTP/1.1), and is sent by the thread that waits for the reply. A request
  * that may have reached the server is never retried. If a thread is interrupted while it waits for a reply, it gets a
  * {@link KubeApi.NoReplyException} at once, with its interrupt flag set. All threads are daemon threads.
+ *
+ * <p>After a timeout, the next requests use new connections. Watches are ended only if a {@link SilenceCheck} finds that the open
+ * connections were dropped.
  */
 public final class ClientJavaKubeApi implements KubeApi {
     private static final int UNAUTHORIZED = 401;
@@ -78,15 +82,19 @@ public final class ClientJavaKubeApi implements KubeApi {
                     KubeClient.JSON, KubeClient.APPLY, KubeClient.MERGE_PATCH, KubeClient.JSON_PATCH)
             .collect(Collectors.toUnmodifiableMap(name -> name, MediaType::get));
 
-    /** Less than half of {@link #LONGEST_IDLE}, because a request just after one check suppresses the ping of the next. */
-    private static final Duration PING = Duration.ofSeconds(20);
+    /** After this time the informers have given up their silent watches themselves. */
+    private static final Duration LONGEST_SENTINEL_PING = Duration.ofSeconds(90);
 
     /** The version of an API server has a few hundred bytes. A proxy may answer with anything. */
     private static final int LONGEST_PING_REPLY = 64 * 1024;
 
     private final Connection connection;
-    private final KeepAlive keepAlive = new KeepAlive(
-            CompletableFuture.delayedExecutor(PING.toSeconds(), TimeUnit.SECONDS, threads())::execute, this::ping);
+    private final Executor background = threads();
+    private final SilenceCheck silence = new SilenceCheck(new Checked(), task -> later(SilenceCheck.PATIENCE, task));
+    private final KeepAlive keepAlive = new KeepAlive(this::later, this::ping, silence::begin);
+
+    /** The client of the latest request. Another one replaces it when a certificate has changed. */
+    private volatile @Nullable OkHttpClient latest;
 
     /** A client with the address, the TLS settings and the bearer token of client-java. */
     public ClientJavaKubeApi(ApiClient apiClient) {
@@ -212,14 +220,58 @@ public final class ClientJavaKubeApi implements KubeApi {
         return send(request, renewed, left(request, start)); // the refused request had no effect
     }
 
+    private void later(Duration delay, Runnable task) {
+        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, background)
+                .execute(task);
+    }
+
     private void ping() {
-        var request = ApiRequest.of(ApiRequest.Method.GET, "/version"); // needs no permission
-        try (ApiResponse response = send(request, access(request, System.nanoTime()), PING)) {
-            var unused =
-                    response.body().readNBytes(LONGEST_PING_REPLY); // only a reply that was read frees its connection
-        } catch (NoReplyException | IOException e) {
+        try {
+            ping(UnaryOperator.identity(), KeepAlive.INTERVAL);
+        } catch (NoReplyException e) {
             // the watches report an outage
         }
+    }
+
+    private void ping(UnaryOperator<OkHttpClient> through, Duration deadline) {
+        var request = ApiRequest.of(ApiRequest.Method.GET, "/version").within(deadline); // needs no permission
+        Access access = access(request, System.nanoTime());
+        Call call = through.apply(access.http()).newCall(http(request, access));
+        call.timeout().timeout(deadline.toNanos(), TimeUnit.NANOSECONDS);
+        try (Response response = call.execute()) {
+            // only a reply that was read frees its connection
+            var unused = response.body().byteStream().readNBytes(LONGEST_PING_REPLY);
+        } catch (IOException e) {
+            throw noReply(request, e);
+        }
+    }
+
+    /** The connections of this client, as a {@link SilenceCheck} sees them. */
+    private final class Checked implements SilenceCheck.Connections {
+        @Override
+        public SilenceCheck.Sentinel newSentinel() {
+            var own = new ConnectionPool(1, LONGEST_IDLE.toSeconds(), TimeUnit.SECONDS);
+            return () -> CompletableFuture.runAsync(
+                    () -> ping(http -> http.newBuilder().connectionPool(own).build(), LONGEST_SENTINEL_PING),
+                    background);
+        }
+
+        /** Commands stay: they cannot be repeated safely, and their connections may be intact. */
+        @Override
+        public Runnable retire() {
+            OkHttpClient http = Objects.requireNonNull(latest);
+            http.connectionPool().evictAll();
+            List<Call> open = http.dispatcher().runningCalls().stream()
+                    .filter(call -> !HttpExec.isCommand(call))
+                    .toList();
+            return () -> open.forEach(Call::cancel);
+        }
+    }
+
+    /** If that connection was dropped, so were the idle ones, and each would cost another request all of its time. */
+    private void noteTimeout(Access access) {
+        access.http().connectionPool().evictAll();
+        keepAlive.noteTimeout();
     }
 
     /** The rest of the request's time, at least an instant: OkHttp takes zero for no limit. */
@@ -242,13 +294,18 @@ public final class ClientJavaKubeApi implements KubeApi {
                     : response.body().byteStream();
             return new ApiResponse(response.code(), headers(response), body);
         } catch (IOException e) {
+            if (e instanceof InterruptedIOException && !Thread.currentThread().isInterrupted()) {
+                noteTimeout(access);
+            }
             throw noReply(request, e);
         }
     }
 
     private Access access(ApiRequest request, long start) {
         try {
-            return connection.access(left(request, start));
+            Access access = connection.access(left(request, start));
+            latest = access.http();
+            return access;
         } catch (IOException e) {
             throw new NoReplyException(
                     "no credentials for " + connection.server().host() + ": " + e.getMessage(), e);
@@ -305,6 +362,7 @@ public final class ClientJavaKubeApi implements KubeApi {
             throw interrupted(request);
         } catch (TimeoutException e) {
             watch.close();
+            noteTimeout(access);
             throw noReply(request, new InterruptedIOException());
         } catch (ExecutionException e) {
             throw noReply(request, e.getCause() instanceof IOException io ? io : new IOException(e));

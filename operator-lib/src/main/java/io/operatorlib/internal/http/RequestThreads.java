@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -18,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The threads of one HTTP server, with a limit for how long a client can hold one.
  *
- * <p><b>Flow.</b> A thread has {@link #LONGEST_HEAD} to receive the head of a request. The handler then sets the next
+ * <p><b>Flow.</b> A thread has a limited time to receive the head of a request. The handler then sets the next
  * limit. At a limit the client may get a last reply; then the thread is interrupted, which closes the connection.
  *
  * <p>The JDK has such limits, too ({@code sun.net.httpserver.maxReqTime}), but they apply to all servers of the JVM, also
  * to those of the program that embeds this library, and they disconnect a client whose request waits in a handler.
  */
 final class RequestThreads implements Executor, AutoCloseable {
-    /** A head has a few lines. The time also runs for a connection that an API server has opened, and keeps for a later request. */
+    /** A head has a few lines. */
     private static final Duration LONGEST_HEAD = Duration.ofSeconds(7);
 
     /** There may be many metrics and a slow reader. An API server waits for a webhook for 30 seconds at most. */
@@ -34,26 +35,44 @@ final class RequestThreads implements Executor, AutoCloseable {
     /** A connection that is closed while the client is still sending may lose the last reply. */
     private static final Duration LINGER = Duration.ofSeconds(2);
 
+    /** The threads of a burst end soon after it. */
+    private static final Duration IDLE_THREAD = Duration.ofSeconds(30);
+
     private final Duration longestHead;
     private final ExecutorService threads;
     private final ScheduledThreadPoolExecutor timer;
     private final ConcurrentMap<Thread, Limit> limits = new ConcurrentHashMap<>();
 
+    /** A few threads, for which further requests wait. */
     RequestThreads(String name, int number) {
         this(name, number, LONGEST_HEAD);
     }
 
     RequestThreads(String name, int number, Duration longestHead) {
-        this.longestHead = longestHead;
-        ThreadFactory daemons = body -> {
+        this(name, Executors.newFixedThreadPool(number, daemons(name)), longestHead);
+    }
+
+    /** A thread for each request. Beyond the limit, the server closes the connection. */
+    static RequestThreads onDemand(String name, int most, Duration longestHead) {
+        var threads = new ThreadPoolExecutor(
+                0, most, IDLE_THREAD.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), daemons(name));
+        return new RequestThreads(name, threads, longestHead);
+    }
+
+    private static ThreadFactory daemons(String name) {
+        return body -> {
             var thread = new Thread(body, name);
             thread.setDaemon(true);
             return thread;
         };
-        threads = Executors.newFixedThreadPool(number, daemons);
+    }
+
+    private RequestThreads(String name, ExecutorService threads, Duration longestHead) {
+        this.longestHead = longestHead;
+        this.threads = threads;
         // A request may set a limit after close(). It needs no alarm then, because the server has closed its
         // connection.
-        timer = new ScheduledThreadPoolExecutor(1, daemons, new ThreadPoolExecutor.DiscardPolicy());
+        timer = new ScheduledThreadPoolExecutor(1, daemons(name), new ThreadPoolExecutor.DiscardPolicy());
         timer.setRemoveOnCancelPolicy(true);
     }
 

@@ -6,7 +6,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -27,14 +28,29 @@ import javax.net.ssl.SSLParameters;
  * Serves {@code POST} requests on a few paths, over TLS 1.2 or later. The certificate can be replaced while the server
  * runs; new connections use the new one.
  *
- * <p><b>Limits.</b> {@value #THREADS} requests at a time, of at most {@value #LARGEST_BODY} bytes each and
- * {@value #LARGEST_AT_ONCE} bytes together. A larger request is refused with 413. A request beyond the common limit
- * waits. One that has waited, or has been arriving, for {@value #LONGEST_WAIT_SECONDS} seconds is refused with 503 and
- * {@code Retry-After}, so that the API server sends it again.
+ * <p><b>Flow.</b> A request gets a thread of its own, which receives the body, waits for one of {@value #CALLS} places, and calls the
+ * function. A body beyond {@value #SMALL_BODY} bytes also waits for memory: before the rest of it is received, and before it is parsed.
+ *
+ * <p><b>Guarantees.</b> Neither unused connections nor one body that is late hold up another request.
+ *
+ * <p><b>Limits.</b> A request of more than {@value #LARGEST_BODY} bytes is refused with 413. One that has waited, or has been arriving,
+ * for {@value #LONGEST_WAIT_SECONDS} seconds is refused with 503 and {@code Retry-After}, so that the API server sends it again.
  */
 public final class WebhookServer implements WebhookListener {
-    /** For each request that it serves, an API server sends its conversions one after the other. */
-    private static final int THREADS = 16;
+    /** An author's function may count on this limit, because each call takes memory or a lookup. */
+    static final int CALLS = 16;
+
+    /**
+     * The JDK gives a connection a thread from its handshake until its first request. After a burst, an API server keeps up to 25
+     * connections that it has never used in each of its pools, so three API servers can hold 225 threads.
+     */
+    private static final int THREADS = 1024;
+
+    /** An API server closes an unused connection after 90 seconds. If this server closed it first, a request could get lost. */
+    private static final Duration LONGEST_HEAD = Duration.ofSeconds(100);
+
+    /** Most reviews are smaller. Even one in each thread fits into the heap. */
+    static final int SMALL_BODY = 64 * 1024;
 
     /** A list of five thousand objects of three kilobytes. */
     static final int LARGEST_BODY = 16 * 1024 * 1024;
@@ -45,25 +61,38 @@ public final class WebhookServer implements WebhookListener {
      */
     private static final int LARGEST_AT_ONCE = LARGEST_BODY;
 
+    /** The mere text of large bodies. A body that is late holds half of it at most, so any other one still fits. */
+    private static final int LARGEST_ARRIVING = 2 * LARGEST_BODY;
+
     /** An API server waits for 30 seconds at most. */
     private static final int LONGEST_WAIT_SECONDS = 10;
 
     /** A review takes milliseconds. A client that stalls must not use up the grace period of the pod. */
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(2);
 
+    /** An API server that has sent nothing for this long is unlikely to do so just as its idle connections are closed. */
+    private static final Duration QUIET = Duration.ofSeconds(1);
+
     private final HttpsServer server;
     private final RequestThreads threads;
     private final Duration longestWait;
     private final ReloadableKeyManager key;
     private final Map<String, UnaryOperator<String>> answers;
-    private final Semaphore bytes = new Semaphore(LARGEST_AT_ONCE, true);
+    private final boolean awaitsQuiet;
+    private final Semaphore arriving = new Semaphore(LARGEST_ARRIVING, true);
+    private final Semaphore parsed = new Semaphore(LARGEST_AT_ONCE, true);
+    private final Semaphore calls = new Semaphore(CALLS, true);
+    private final OpenRequests requests = new OpenRequests();
+    private volatile boolean closing;
 
     private WebhookServer(
             HttpsServer server,
             RequestThreads threads,
             Duration longestWait,
             ReloadableKeyManager key,
-            Map<String, UnaryOperator<String>> answers) {
+            Map<String, UnaryOperator<String>> answers,
+            boolean awaitsQuiet) {
+        this.awaitsQuiet = awaitsQuiet;
         this.server = server;
         this.threads = threads;
         this.longestWait = longestWait;
@@ -83,7 +112,13 @@ public final class WebhookServer implements WebhookListener {
 
     /** Starts to listen, with a function for each path. */
     public static WebhookServer start(InetSocketAddress address, Map<String, UnaryOperator<String>> answers) {
-        return start(address, answers, longestWait(Long.getLong("sun.net.httpserver.maxReqTime", 0)));
+        return start(address, answers, false);
+    }
+
+    /** @param awaitsQuiet whether {@link #close} first waits for the clients to move to other replicas */
+    public static WebhookServer start(
+            InetSocketAddress address, Map<String, UnaryOperator<String>> answers, boolean awaitsQuiet) {
+        return start(address, answers, longestWait(Long.getLong("sun.net.httpserver.maxReqTime", 0)), awaitsQuiet);
     }
 
     /**
@@ -96,14 +131,17 @@ public final class WebhookServer implements WebhookListener {
     }
 
     static WebhookServer start(
-            InetSocketAddress address, Map<String, UnaryOperator<String>> answers, Duration longestWait) {
-        var threads = new RequestThreads("webhook", THREADS);
+            InetSocketAddress address,
+            Map<String, UnaryOperator<String>> answers,
+            Duration longestWait,
+            boolean awaitsQuiet) {
+        var threads = RequestThreads.onDemand("webhook", THREADS, LONGEST_HEAD);
         HealthServer.prepare();
         try {
             var key = new ReloadableKeyManager();
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(new KeyManager[] {key}, null, null);
-            HttpsServer server = HttpsServer.create(address, 0);
+            HttpsServer server = HttpsServer.create(address, THREADS); // the default backlog is 50
             server.setHttpsConfigurator(new HttpsConfigurator(context) {
                 @Override
                 public void configure(HttpsParameters parameters) {
@@ -113,7 +151,7 @@ public final class WebhookServer implements WebhookListener {
                 }
             });
             server.setExecutor(threads);
-            var webhook = new WebhookServer(server, threads, longestWait, key, answers);
+            var webhook = new WebhookServer(server, threads, longestWait, key, answers, awaitsQuiet);
             server.createContext("/", webhook::handle);
             server.start();
             return webhook;
@@ -137,6 +175,7 @@ public final class WebhookServer implements WebhookListener {
     }
 
     private void handle(HttpExchange exchange) throws IOException {
+        requests.begin();
         try (exchange) {
             UnaryOperator<String> answer = answers.get(exchange.getRequestURI().getPath());
             if (answer == null) {
@@ -149,23 +188,32 @@ public final class WebhookServer implements WebhookListener {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            requests.end();
         }
     }
 
     private void limited(HttpExchange exchange, UnaryOperator<String> answer) throws IOException, InterruptedException {
         int size = size(exchange);
         if (size > LARGEST_BODY) {
-            reply(exchange, 413, "text/plain", "more than " + LARGEST_BODY + " bytes\n");
+            refuseAsTooLarge(exchange);
             return;
         }
         if (!threads.limit(longestWait, () -> busy(exchange))) {
             return;
         }
-        bytes.acquire(size); // interrupted at the limit
+        // memory is taken only for a body that has begun to arrive; each wait for it is interrupted at the limit
+        byte[] beginning = exchange.getRequestBody().readNBytes(SMALL_BODY + 1);
+        if (beginning.length <= SMALL_BODY) {
+            answer(exchange, beginning, answer);
+            return;
+        }
+        arriving.acquire(size);
         try {
-            answer(exchange, size, answer);
+            var whole = new SequenceInputStream(new ByteArrayInputStream(beginning), exchange.getRequestBody());
+            answerLarge(exchange, whole.readNBytes(size + 1), answer);
         } finally {
-            bytes.release(size);
+            arriving.release(size);
         }
     }
 
@@ -179,23 +227,43 @@ public final class WebhookServer implements WebhookListener {
         }
     }
 
-    private void answer(HttpExchange exchange, int size, UnaryOperator<String> answer) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(size + 1);
-        if (body.length > size) {
-            reply(exchange, 413, "text/plain", "more than " + size + " bytes\n");
+    private void answerLarge(HttpExchange exchange, byte[] body, UnaryOperator<String> answer)
+            throws IOException, InterruptedException {
+        if (body.length > LARGEST_BODY) {
+            refuseAsTooLarge(exchange);
             return;
         }
-        if (!threads.limit(RequestThreads.LONGEST_REPLY)) {
-            return; // refused meanwhile
-        }
-        String text;
+        parsed.acquire(body.length);
         try {
+            answer(exchange, body, answer);
+        } finally {
+            parsed.release(body.length);
+        }
+    }
+
+    private void answer(HttpExchange exchange, byte[] body, UnaryOperator<String> answer)
+            throws IOException, InterruptedException {
+        String text;
+        calls.acquire();
+        try {
+            if (!threads.limit(RequestThreads.LONGEST_REPLY)) {
+                return; // refused meanwhile
+            }
             text = answer.apply(new String(body, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             reply(exchange, 400, "text/plain", e.getMessage() + "\n");
             return;
+        } finally {
+            calls.release();
+        }
+        if (closing) {
+            exchange.getResponseHeaders().set("Connection", "close");
         }
         reply(exchange, 200, "application/json", text);
+    }
+
+    private static void refuseAsTooLarge(HttpExchange exchange) throws IOException {
+        reply(exchange, 413, "text/plain", "more than " + LARGEST_BODY + " bytes\n");
     }
 
     private static void busy(HttpExchange exchange) {
@@ -208,25 +276,23 @@ public final class WebhookServer implements WebhookListener {
         }
     }
 
-    /** Answers the requests that have arrived first, because an API server does not repeat a conversion whose reply is cut off. */
+    /**
+     * Answers the requests that have arrived first, because an API server does not repeat a call whose reply is cut off. It keeps using
+     * its connections after a pod has left the Service, so each reply now asks it to close that connection.
+     */
     @Override
     public void close() {
-        // HttpsServer.stop can wait too, but on JDK 17 an idle server then waits for all of that time
-        boolean drained = drain();
-        server.stop(0);
-        threads.close();
-        if (drained) {
-            bytes.release(LARGEST_AT_ONCE); // for a second call
-        }
-    }
-
-    /** Takes all memory for requests, so that the present ones have ended and no other begins. */
-    private boolean drain() {
+        closing = true;
         try {
-            return bytes.tryAcquire(LARGEST_AT_ONCE, LONGEST_DRAIN.toMillis(), TimeUnit.MILLISECONDS);
+            // HttpsServer.stop can wait too, but on JDK 17 an idle server then waits for all of that time
+            if (awaitsQuiet) {
+                requests.awaitNone(QUIET, LONGEST_DRAIN);
+            }
+            requests.awaitNone(Duration.ZERO, LONGEST_DRAIN);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
         }
+        server.stop(0);
+        threads.close();
     }
 }

@@ -15,22 +15,31 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class WebhookServerTest {
     private static final Duration LONG = Duration.ofDays(1);
 
-    /** A body without a Content-Length takes all the memory that requests have together. */
-    private static final byte[] UNKNOWN_SIZE = {1};
+    /** Is sent without a Content-Length, and takes all the memory that large requests have together. */
+    private static final byte[] UNKNOWN_SIZE = new byte[WebhookServer.LARGEST_BODY];
+
+    private static final byte[] LARGE = new byte[WebhookServer.SMALL_BODY + 1];
 
     private final Credential authority = Certificates.authority("test", Instant.now(), LONG);
     private final WebhookServer server = WebhookServer.start(
@@ -166,7 +175,7 @@ class WebhookServerTest {
     void aRequestThatArrivesTooSlowlyIsAskedToRetry() throws Exception {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var slow =
-                WebhookServer.start(any, Map.of("/convert", WebhookServerTest::answer), Duration.ofMillis(50))) {
+                WebhookServer.start(any, Map.of("/convert", WebhookServerTest::answer), Duration.ofMillis(50), false)) {
             assertThat(slow(slow)).startsWith("HTTP/1.1 503").containsIgnoringCase("\r\nRetry-After: 1\r\n");
         }
     }
@@ -183,15 +192,120 @@ class WebhookServerTest {
                     await(leave);
                     return "{}";
                 }),
-                Duration.ofSeconds(2))) {
+                Duration.ofSeconds(2),
+                false)) {
             var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
             busy.serve(serving.key(), List.of(serving.certificate()));
             var first = CompletableFuture.supplyAsync(() -> post(busy, UNKNOWN_SIZE));
             await(entered);
-            assertThat(post(busy, new byte[1])).isEqualTo(503);
+            assertThat(post(busy, LARGE)).isEqualTo(503);
             leave.countDown();
             assertThat(first.get()).isEqualTo(200);
+            assertThat(post(busy, LARGE)).isEqualTo(200);
+        }
+    }
+
+    private WebhookServer start(UnaryOperator<String> answer, Duration longestWait, boolean awaitsQuiet) {
+        var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var started = WebhookServer.start(any, Map.of("/convert", answer), longestWait, awaitsQuiet);
+        var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
+        started.serve(serving.key(), List.of(serving.certificate()));
+        return started;
+    }
+
+    private SSLSocket connect(WebhookServer to) throws Exception {
+        var sockets = ClientSslContext.trusted(List.of(authority.certificate())).getSocketFactory();
+        var socket = (SSLSocket) sockets.createSocket("127.0.0.1", to.address().getPort());
+        socket.startHandshake();
+        return socket;
+    }
+
+    /** Sends a request on an open connection, and returns the reply, which must have no body or an empty object. */
+    private static String exchange(SSLSocket socket, String headers, String body) throws IOException {
+        socket.getOutputStream().write(bytes("POST /convert HTTP/1.1\r\nHost: a\r\n" + headers + "\r\n\r\n" + body));
+        var head = new StringBuilder();
+        for (int next;
+                head.indexOf("\r\n\r\n") < 0 && (next = socket.getInputStream().read()) >= 0; ) {
+            head.append((char) next);
+        }
+        int length = head.toString().startsWith("HTTP/1.1 200") ? 2 : 0;
+        return head + new String(socket.getInputStream().readNBytes(length), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void connectionsThatWereNeverUsedHoldUpNoRequestAndStayUsable() throws Exception {
+        try (var busy = start(body -> "{}", LONG, false)) {
+            var unused = new ArrayList<SSLSocket>();
+            for (int i = 0; i < 50; i++) {
+                unused.add(connect(busy));
+            }
             assertThat(post(busy, new byte[1])).isEqualTo(200);
+            for (SSLSocket socket : unused) {
+                try (socket) {
+                    assertThat(exchange(socket, "Content-Length: 1", "1")).startsWith("HTTP/1.1 200");
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2 * WebhookServer.SMALL_BODY})
+    void aBodyOfUnknownSizeThatIsLateHoldsUpNoOtherRequest(int arrived) throws Exception {
+        try (var busy = start(body -> "{}", LONG, false);
+                var late = connect(busy)) {
+            assertThat(exchange(late, "Transfer-Encoding: chunked\r\nExpect: 100-continue", ""))
+                    .startsWith("HTTP/1.1 100");
+            late.getOutputStream().write(bytes("100000\r\n" + "x".repeat(arrived)));
+
+            assertThat(post(busy, new byte[1])).isEqualTo(200);
+            assertThat(post(busy, UNKNOWN_SIZE)).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void theFunctionGetsSixteenCallsAtOnceAndNoMore() throws Exception {
+        var entered = new CountDownLatch(16);
+        var leave = new CountDownLatch(1);
+        var clients = Executors.newCachedThreadPool();
+        try (var busy = start(
+                body -> {
+                    if (body.equals("wait")) {
+                        entered.countDown();
+                        await(leave);
+                    }
+                    return "{}";
+                },
+                Duration.ofSeconds(2),
+                false)) {
+            var statuses = Stream.generate(() -> clients.submit(() -> post(busy, bytes("wait"))))
+                    .limit(16)
+                    .toList();
+            await(entered);
+            assertThat(post(busy, bytes("one more"))).isEqualTo(503);
+            leave.countDown();
+            for (var status : statuses) {
+                assertThat(status.get()).isEqualTo(200);
+            }
+        } finally {
+            clients.shutdownNow();
+        }
+    }
+
+    @Test
+    void aServerThatAwaitsQuietGoesOnAnsweringAndAsksItsClientsToLeave() throws Exception {
+        try (var leaving = start(body -> "{}", LONG, true);
+                var kept = connect(leaving)) {
+            assertThat(exchange(kept, "Content-Length: 1", "1")).doesNotContainIgnoringCase("Connection: close");
+            var closer = new Thread(leaving::close);
+            closer.start();
+            while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+
+            assertThat(exchange(kept, "Content-Length: 1", "1"))
+                    .startsWith("HTTP/1.1 200")
+                    .containsIgnoringCase("Connection: close");
+            closer.join();
         }
     }
 

@@ -109,7 +109,7 @@ final class EngineContext {
         boolean overflows = settings.rules().releasesPlacesOfWaitingCalls();
         this.ceiling = new ThreadCeiling(overflows ? ThreadCeiling.THREADS : Integer.MAX_VALUE);
         this.apiServer = overflows ? Optional.of(new ApiServerLoad(unfenced, scheduler)) : Optional.empty();
-        this.fenced = new FencedKubeApi(apiServer.isPresent() ? apiServer.get() : unfenced);
+        this.fenced = new FencedKubeApi(apiServer.isPresent() ? apiServer.get() : unfenced, scheduler);
         this.ownCrds = ownCrds;
         this.installed = new InstalledCrds(unfenced, scheduler, ownCrds.crds());
         this.holds = new ResourceHolds(unfenced, ownCrds, installed);

@@ -9,6 +9,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,17 +37,22 @@ public final class FencedKubeApi implements KubeApi {
 
     private static final Logger LOG = Loggers.get(FencedKubeApi.class);
 
+    private static final int GATEWAY_TIMEOUT = 504;
+
     private final KubeApi api;
+    private final @Nullable Scheduler scheduler;
     private final AtomicBoolean warnedOfTimeout = new AtomicBoolean();
     private volatile @Nullable Leadership leadership;
 
-    /** A client that sends no writes until {@link #lead} is called. */
-    public FencedKubeApi(KubeApi api) {
+    /** The client of an operator, which sends no writes until {@link #lead} is called. */
+    public FencedKubeApi(KubeApi api, Scheduler scheduler) {
         this.api = api;
+        this.scheduler = scheduler;
     }
 
     public FencedKubeApi(KubeApi api, Leadership leadership) {
         this.api = api;
+        this.scheduler = null;
         this.leadership = leadership;
     }
 
@@ -71,7 +77,34 @@ public final class FencedKubeApi implements KubeApi {
         if (PodRequests.isCommand(request)) {
             return runCommand(fenced(request));
         }
-        return api.send(request.method().mutating() ? fenced(request) : request);
+        if (!request.method().mutating()) {
+            return api.send(request);
+        }
+        ApiRequest write = fenced(request);
+        return scheduler != null && write.deadline().compareTo(request.deadline()) < 0
+                ? sendShortened(write, scheduler)
+                : api.send(write);
+    }
+
+    /** Names the Lease if the write uses up its time. Client and server give up at the same moment, so either can be the first. */
+    private ApiResponse sendShortened(ApiRequest write, Scheduler clock) {
+        long limit = clock.nanoTime() + write.deadline().minus(LEAST).toNanos();
+        ApiResponse response;
+        try {
+            response = api.send(write);
+        } catch (NoReplyException e) {
+            throw clock.nanoTime() - limit < 0 ? e : blameLease(write, e);
+        }
+        if (response.status() == GATEWAY_TIMEOUT && clock.nanoTime() - limit >= 0) {
+            response.close();
+            throw blameLease(write, null);
+        }
+        return response;
+    }
+
+    private static NoReplyException blameLease(ApiRequest write, @Nullable Throwable cause) {
+        var limit = new LeaseLimitException(cause);
+        return new NoReplyException(write.method() + " " + write.path() + ": " + limit.getMessage(), limit);
     }
 
     /** The end of the leadership interrupts the thread that waits. */

@@ -7,6 +7,7 @@ import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
 import io.operatorlib.internal.kube.Texts;
+import io.operatorlib.internal.leader.LeaseLimitException;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.List;
@@ -108,7 +109,9 @@ public record Failure(String step, String reason, String message, Duration atLea
             return new Failure(step, reason, said, atLeast(refused));
         }
         if (why instanceof KubeApi.NoReplyException) {
-            return new Failure(step, "NoReply", "the API server did not answer");
+            String message =
+                    why.getCause() instanceof LeaseLimitException limit ? text(limit) : "the API server did not answer";
+            return new Failure(step, "NoReply", message);
         }
         if (why instanceof PodClientException failed) {
             return switch (failed.reason()) {

@@ -259,6 +259,15 @@ rules:
   - etcdrestores
   verbs:
   - create
+- apiGroups:
+  - ""
+  resources:
+  - services
+  resourceNames:
+  - etcd-operator-webhook
+  verbs:
+  - get
+  - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -286,7 +295,6 @@ spec:
     targetPort: webhook
   selector:
     app: etcd-operator
-  publishNotReadyAddresses: true
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -311,7 +319,7 @@ spec:
         app: etcd-operator
     spec:
       serviceAccountName: etcd-operator
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 35
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -376,6 +384,10 @@ spec:
           containerPort: 8080
         - name: webhook
           containerPort: 9443
+        lifecycle:
+          preStop:
+            sleep:
+              seconds: 5
       tolerations:
       - effect: NoExecute
         key: node.kubernetes.io/not-ready

@@ -6,6 +6,9 @@ leaderElection: true
 finalizes: true
 namespacesVariable: WATCH_NAMESPACE
 variables:
+  OPERATORLIB_LEASE_SECONDS:
+    value: leaseSeconds
+    default: 15
   OPERATORLIB_WEBHOOK_PORT:
     value: webhookPort
     default: 9443
@@ -225,6 +228,15 @@ rulesForAllNamespaces:
       - etcdrestores
       verbs:
       - create
+    - apiGroups:
+      - ""
+      resources:
+      - services
+      resourceNames:
+      - etcd-operator-webhook
+      verbs:
+      - get
+      - patch
   watched: []
 rulesForSomeNamespaces:
   cluster:
@@ -355,6 +367,15 @@ rulesForSomeNamespaces:
       - etcdrestores
       verbs:
       - create
+    - apiGroups:
+      - ""
+      resources:
+      - services
+      resourceNames:
+      - etcd-operator-webhook
+      verbs:
+      - get
+      - patch
   watched:
   - apiGroups:
     - etcd.database.coreos.com
@@ -477,7 +498,7 @@ deployment:
           app: etcd-operator
       spec:
         serviceAccountName: etcd-operator
-        terminationGracePeriodSeconds: 30
+        terminationGracePeriodSeconds: 35
         affinity:
           podAntiAffinity:
             preferredDuringSchedulingIgnoredDuringExecution:
@@ -525,6 +546,10 @@ deployment:
             containerPort: 8080
           - name: webhook
             containerPort: 9443
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
         tolerations:
         - effect: NoExecute
           key: node.kubernetes.io/not-ready
@@ -558,7 +583,6 @@ namespacedObjects:
       targetPort: webhook
     selector:
       app: etcd-operator
-    publishNotReadyAddresses: true
 webhookConfigurations: []
 clusterObjects: []
 optionalObjects:

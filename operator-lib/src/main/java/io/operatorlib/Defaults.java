@@ -55,6 +55,9 @@ public enum Defaults {
      *   <li>A slow reconcile or poll lets the next one begin, unless the controller states its {@linkplain Controller#workers(int) workers} or
      *       its {@linkplain Controller#concurrentPolls polls}. A plan runs up to the step of an external system that is busy or down.
      *   <li>Calls that ignore their interrupt make the operator unhealthy only after five minutes.
+     *   <li>A rolling upgrade or a drain fails no call of a webhook. The generated pod sleeps before it stops, and the Service of
+     *       conversions leads to pods that are not ready only while a replica needs that to start.
+     *   <li>A deleted CRD is created again after 30 seconds also under a leader election, and not at once.
      * </ul>
      */
     V0_6

@@ -9,6 +9,7 @@ import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.crds.DeletedCrds;
 import io.operatorlib.internal.engine.declarations.DeclarationChecks;
 import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.DryRun;
@@ -18,6 +19,7 @@ import io.operatorlib.internal.install.InstallOptions;
 import io.operatorlib.internal.install.InstallSettings;
 import io.operatorlib.internal.install.Usage;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.leader.LeaseSetting;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.Tracing;
@@ -185,6 +187,10 @@ public final class Operator {
     /**
      * Elects a leader among the replicas with a Lease. Only the leader reconciles; the others wait with their caches
      * synced.
+     *
+     * <p>With {@link #run} and {@link #serve}, the variable {@code OPERATORLIB_LEASE_SECONDS} replaces the {@linkplain
+     * LeaderElection#leaseDuration duration} of this Lease, and of no other one. Replicas may differ in it. The writes of a {@link Shard}
+     * stay limited by the duration in the code too, because the operator without shards counts on that one when it takes over.
      */
     public Operator leaderElection(LeaderElection by) {
         return new Operator(parts.withElection(by));
@@ -367,6 +373,7 @@ public final class Operator {
         var watched = InstallOptions.namespaces(System.getenv().getOrDefault(InstallSettings.NAMESPACES, ""));
         return (watched.isEmpty() ? parts : parts.withNamespaces(watched))
                 .withPort(InstallOptions.probePort(System.getenv(), parts.port()))
+                .withLeaseDuration(LeaseSetting.read(System.getenv()))
                 .withConversion(
                         parts.conversion().map(server -> InstallOptions.webhookServer(System.getenv(), server)));
     }
@@ -476,7 +483,7 @@ public final class Operator {
         return new DryRun(
                 name(),
                 parts.controllers(),
-                parts.registration(crd -> crd),
+                parts.registration(crd -> crd, new DeletedCrds()),
                 asInstalled().engineSettingsInPod(),
                 environment);
     }

@@ -17,6 +17,7 @@ import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.crds.DeletedCrds;
 import io.operatorlib.internal.engine.declarations.DeclarationChecks;
 import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.Training;
@@ -30,10 +31,12 @@ import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
+import io.operatorlib.internal.webhook.UnreadyAddresses;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.spi.Tracing;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -149,6 +152,9 @@ abstract class OperatorParts {
 
     abstract @Nullable LeaderElection election();
 
+    /** Replaces the duration of the Lease that this process competes for. */
+    abstract Optional<Duration> leaseDuration();
+
     abstract @Nullable Shard shard();
 
     /** The election as it was set. A shard always has one. */
@@ -198,7 +204,8 @@ abstract class OperatorParts {
                 crds(),
                 policy(),
                 watched -> placed.withNamespaces(watched).permissions(),
-                installation().settings());
+                installation().settings(),
+                rules());
     }
 
     private List<Declarations<?, ?>> finalizing() {
@@ -249,6 +256,9 @@ abstract class OperatorParts {
             permissions.electing(election);
         }
         placedServer().ifPresent(permissions::serving);
+        placedServer()
+                .filter(server -> rules().drainsWebhooks() && UnreadyAddresses.areNeededBy(server))
+                .ifPresent(permissions::publishingUnreadyAddresses);
         if (!namespaces().isEmpty()) {
             permissions.outsideOfWatchedNamespaces(crds(), policy(), controllers());
         }
@@ -287,6 +297,7 @@ abstract class OperatorParts {
                         namespaces(),
                         skipsForbidden(),
                         conversion().map(PodEnvironment::fill),
+                        rules().drainsWebhooks(),
                         admissionRules(),
                         crds(),
                         new CleanupAccess.Settings(
@@ -311,24 +322,28 @@ abstract class OperatorParts {
                 .ifPresent(problem -> Loggers.get(Operator.class)
                         .warn("the rules are overridden operator={} problem=\"{}\"", name(), problem));
         metrics().forEach(binder -> binder.bindTo(environment.meterRegistry()));
+        var deleted = new DeletedCrds();
         Supplier<Engine> engines = () -> new Engine(
                 name(),
                 Training.skipActionsIfTraining(controllers()),
                 settings,
-                registration(preparation),
+                registration(preparation, rules().remembersRegisteredCrds() ? deleted : new DeletedCrds()),
                 environment);
+        if (by == null) {
+            return engines.get().lead(Leadership.uncontested()).start();
+        }
         ShardSettings shard = settings.shard();
-        return by == null
-                ? engines.get().lead(Leadership.uncontested()).start()
-                : new ElectedEngine(shard == null ? by : shard.election(), settings.scope(), engines, environment);
+        LeaderElection own = shard == null ? by : shard.election();
+        return new ElectedEngine(
+                leaseDuration().map(own::leaseDuration).orElse(own), settings.scope(), engines, environment);
     }
 
-    CrdRegistration registration(CrdRegistration.Preparation preparation) {
+    CrdRegistration registration(CrdRegistration.Preparation preparation, DeletedCrds deleted) {
         var defaulted = admission().stream()
                 .filter(webhook -> webhook.defaulter().isPresent())
                 .<Kind<?, ?>>map(AdmissionWebhook::kind)
                 .toList();
-        return new CrdRegistration(crds(), name(), policy(), preparation, conversions(), defaulted);
+        return new CrdRegistration(crds(), name(), policy(), preparation, conversions(), defaulted, deleted);
     }
 
     private List<Conversion<?, ?>> conversions() {

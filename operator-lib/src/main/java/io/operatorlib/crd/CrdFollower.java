@@ -2,6 +2,7 @@ package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange.Impact;
+import io.operatorlib.internal.engine.crds.DeletedCrds;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
  *  COMPLETE ── lacks something that was there ──▶ INCOMPLETE ── policy APPLY ──▶ restored ──────┐
  *   │  ▲                                               └──── otherwise: until someone restores it ─┤
  *   │  └────────────────────────────── after {@link CrdRegistrar#PROPAGATION_DELAY} ─────────────────┘
- *   └── deleted with all its objects ──▶ MISSING ── {@link #AFTER_DELETION}, policy APPLY ──▶ created ──▶ COMPLETE
+ *   └── deleted with all its objects ──▶ MISSING ── {@link DeletedCrds#DELAY}, policy APPLY ──▶ created ──▶ COMPLETE
  * </pre>
  *
  * <h2>Guarantees</h2>
@@ -37,9 +38,6 @@ import org.slf4j.Logger;
  * @hidden
  */
 public final class CrdFollower {
-    /** An uninstallation deletes the CRDs first, and the operator itself within this time. */
-    static final Duration AFTER_DELETION = Duration.ofSeconds(30);
-
     /** A connection may break without notice: the CRD is read again after this time. */
     private static final Duration REREAD_AFTER = Duration.ofMinutes(5);
 
@@ -225,13 +223,13 @@ public final class CrdFollower {
 
     private Known absent(Crd crd, Source source, Known known) throws InterruptedException {
         var now = new Known(known.needed(), false);
-        listener.missing("the CRD " + crd.name() + " was deleted, and all objects of its kind with it: apply it again");
+        listener.missing(DeletedCrds.describe(crd));
         if (policy != CrdPolicy.APPLY) {
             scheduler.sleep(PAUSE);
             return now;
         }
-        LOG.warn("a CRD was deleted and will be created again crd={} in={}", crd, AFTER_DELETION);
-        scheduler.sleep(AFTER_DELETION);
+        LOG.warn("a CRD was deleted and will be created again crd={} in={}", crd, DeletedCrds.DELAY);
+        scheduler.sleep(DeletedCrds.DELAY);
         try {
             registrar.register(source.get());
         } catch (CrdException e) {

@@ -18,6 +18,7 @@ import io.operatorlib.internal.http.WebhookServer;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.RunningWebhook;
+import io.operatorlib.internal.webhook.UnreadyAddresses;
 import io.operatorlib.leader.ElectionStatus;
 import io.operatorlib.spi.Scheduler;
 import java.io.UncheckedIOException;
@@ -42,6 +43,7 @@ public final class ServedOperator implements RunningOperator {
     private final Scheduler.Task checking;
     private final Optional<Scheduler.Task> cleanup;
     private final Optional<RunningWebhook> webhook;
+    private Optional<Scheduler.Task> publishing = Optional.empty();
     private @Nullable HealthServer http;
 
     /**
@@ -53,6 +55,7 @@ public final class ServedOperator implements RunningOperator {
      * @param namespaces the namespaces that the operator watches; none means all
      * @param skipsForbidden whether the operator is ready without its permissions in these namespaces
      * @param conversion the webhook server, if there is one
+     * @param drainsWebhooks see {@link io.operatorlib.internal.compat.Rules#drainsWebhooks}
      * @param admission the admission webhooks on that server
      * @param crds the CRDs of the operator
      * @param cleanup what has to be cleaned up when a watched namespace is deleted
@@ -64,6 +67,7 @@ public final class ServedOperator implements RunningOperator {
             List<String> namespaces,
             boolean skipsForbidden,
             Optional<ConversionServer> conversion,
+            boolean drainsWebhooks,
             AdmissionRules admission,
             List<Crd> crds,
             CleanupAccess.Settings cleanup) {}
@@ -106,7 +110,8 @@ public final class ServedOperator implements RunningOperator {
                         kube,
                         threads,
                         settings.crds(),
-                        answers -> WebhookServer.start(new InetSocketAddress(host, conversion.port()), answers)));
+                        answers -> WebhookServer.start(
+                                new InetSocketAddress(host, conversion.port()), answers, settings.drainsWebhooks())));
         var access = new AccessCheck(
                 kube, scheduler, settings.permissions(), settings.namespaces(), settings.skipsForbidden());
         var served = new ServedOperator(
@@ -117,6 +122,9 @@ public final class ServedOperator implements RunningOperator {
                 access.start(),
                 CleanupAccess.start(kube, threads, settings.cleanup()),
                 webhook);
+        served.publishing = settings.conversion()
+                .filter(server -> settings.drainsWebhooks() && UnreadyAddresses.areNeededBy(server))
+                .map(server -> new UnreadyAddresses(kube, threads, server, served::ready).start());
         if (settings.http()) {
             try {
                 served.http = served.listen(settings.address(), environment.meterRegistry());
@@ -162,6 +170,7 @@ public final class ServedOperator implements RunningOperator {
             server.close();
         }
         checking.interrupt();
+        publishing.ifPresent(Scheduler.Task::interrupt);
         try {
             return engine.stop(atMost);
         } finally {

@@ -90,6 +90,7 @@ final class HelmChartIT {
         "monitoring.jobs.operator=etcd-members, two different names",
         "webhookPort=70000, webhookPort",
         "serveV1beta2=no, serveV1beta2",
+        "leaseSeconds=15000, leaseSeconds",
         "labels.app=mine, cannot change the label app",
         "podLabels.app=mine, cannot change the label app"
     })
@@ -179,6 +180,13 @@ final class HelmChartIT {
                 .containsPattern("OPERATORLIB_WEBHOOK_PORT\\s+value: \"10250\"")
                 .containsPattern("SERVE_V1BETA2\\s+value: \"false\"")
                 .doesNotContain("ValidatingAdmissionPolicy", "PodDisruptionBudget", "9443");
+    }
+
+    @ParameterizedTest
+    @MethodSource("helms")
+    void aValueSetsTheDurationOfTheLease(Path helm) throws Exception {
+        assertThat(run(helm, "template", CHART, "--set=leaseSeconds=45").successful())
+                .containsPattern("OPERATORLIB_LEASE_SECONDS\\s+value: \"45\"");
     }
 
     @ParameterizedTest

@@ -105,12 +105,18 @@ public final class AccessCheck {
         var refused = new ArrayList<String>();
         for (RequiredPermission permission : some) {
             for (String namespace : permission.places(namespaces)) {
-                if (!awaitAnswer(client, scheduler, permission, namespace)) {
+                if (!isAllowed(permission, namespace)) {
                     refused.add(permission + (namespace.isEmpty() ? "" : " in " + namespace));
                 }
             }
         }
         return refused;
+    }
+
+    private boolean isAllowed(RequiredPermission permission, String namespace) throws InterruptedException {
+        var substitute = RequiredPermissions.findSubstitute(permission);
+        return awaitAnswer(client, scheduler, permission, namespace)
+                || (substitute.isPresent() && awaitAnswer(client, scheduler, substitute.get(), namespace));
     }
 
     /** Asks the API server until it answers or refuses. */

@@ -21,6 +21,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionPhase;
+import io.operatorlib.internal.webhook.UnreadyAddresses;
 import io.operatorlib.leader.LeaderElection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,6 +113,24 @@ public final class RequiredPermissions {
                 add(CrdManifest.KIND, "", crdName(conversion.hub()), Need.AT_TIMES, List.of("patch"));
             }
         }
+    }
+
+    /** Adds the permissions of {@link UnreadyAddresses}. An operator whose Service always publishes them does without. */
+    public void publishingUnreadyAddresses(ConversionServer server) {
+        addIn(server.namespace(), UnreadyAddresses.SERVICES, server.service(), Need.AT_TIMES, List.of("get", "patch"));
+    }
+
+    /** The permission that does as well as this one: Events are written to the core API wherever that is allowed. */
+    static Optional<RequiredPermission> findSubstitute(RequiredPermission permission) {
+        return permission.group().equals(EVENTS.group())
+                ? Optional.of(new RequiredPermission(
+                        CORE_EVENTS.group(),
+                        permission.resource(),
+                        permission.object(),
+                        permission.verb(),
+                        permission.namespace(),
+                        permission.need()))
+                : Optional.empty();
     }
 
     /** Adds the permissions of admission webhooks: for their lookups, and for the two configurations with this name. */

@@ -197,6 +197,16 @@ public final class Rules {
         return isAtLeast(Defaults.V0_6);
     }
 
+    /** Whether requests keep away from a pod that starts or stops, and its webhook server closes only between requests. */
+    public boolean drainsWebhooks() {
+        return isAtLeast(Defaults.V0_6);
+    }
+
+    /** Whether a replica that has given up its Lease waits before it creates a deleted CRD again, as every other replica does. */
+    public boolean remembersRegisteredCrds() {
+        return isAtLeast(Defaults.V0_6);
+    }
+
     private boolean isAtLeast(Defaults release) {
         return defaults.compareTo(release) >= 0;
     }

@@ -51,6 +51,12 @@ final class InstallObjects {
             readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 2}
             """;
 
+    /** Kubernetes stops a pod and removes it from its Services at the same time. Each node and API server has heard of that by then. */
+    private static final int PRE_STOP_SECONDS = 5;
+
+    /** What Kubernetes assumes if a pod template removes the grace period. */
+    private static final int DEFAULT_GRACE_SECONDS = 30;
+
     /** The label that the pods of all shards have, because they share the webhook's Service. */
     private static final String ALL_SHARDS = "app.kubernetes.io/name";
 
@@ -95,8 +101,22 @@ final class InstallObjects {
         JsonObject container = container(pod);
         container.addProperty("image", options.image());
         options.env().forEach((name, value) -> setVariable(container, name, value));
+        if (operator.webhook() != null && operator.rules().drainsWebhooks()) {
+            delayStop(Json.object(pod, "spec"), container);
+        }
         check(pod);
         return pod;
+    }
+
+    /** The hook counts toward the grace period, which grows by as much. An author's own hook stays. */
+    private static void delayStop(JsonObject spec, JsonObject container) {
+        if (Json.at(container, "lifecycle", "preStop") instanceof JsonObject) {
+            return;
+        }
+        JsonObject sleep = tree("sleep: {seconds: " + PRE_STOP_SECONDS + "}");
+        container.add("lifecycle", Json.with(Json.object(container, "lifecycle"), "preStop", sleep));
+        String grace = "terminationGracePeriodSeconds";
+        spec.addProperty(grace, Json.number(DEFAULT_GRACE_SECONDS, spec, grace) + PRE_STOP_SECONDS);
     }
 
     private void addPorts(JsonObject container) {
@@ -234,8 +254,9 @@ final class InstallObjects {
     private JsonObject service(String name, boolean converts) {
         JsonObject spec = tree("ports: [{name: webhook, port: 443, targetPort: webhook}]");
         spec.add("selector", entry(operator.shard().isEmpty() ? "app" : ALL_SHARDS, operator.name()));
-        if (converts) {
-            // a replica is ready only after the API server has had an object converted
+        if (converts && !operator.rules().drainsWebhooks()) {
+            // a replica is ready only after the API server has had an object converted; later rules leave this to
+            // UnreadyAddresses
             spec.addProperty("publishNotReadyAddresses", true);
         }
         return Json.with(object("v1", "Service", name), "spec", spec);

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the Service through which the API server calls admission webhooks. That of conversions includes replicas that are not
+ * Chooses the Service through which the API server calls admission webhooks. That of conversions can include replicas that are not
  * ready, so a manifest has a second one, and names it in an annotation of the webhook configurations.
  *
  * <p><b>Guarantees.</b> The second Service is used only with that annotation, and with a certificate for its name. Webhooks that

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.webhook;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.http.WebhookClient;
 import io.operatorlib.internal.json.CodecException;
@@ -67,10 +68,7 @@ final class WebhookReplicas {
             return;
         }
         var found = new ArrayList<Pod>();
-        var query = ListQuery.all(SLICES)
-                .in(settings.namespace())
-                .labelled("kubernetes.io/service-name=" + settings.service());
-        client.list(query, slice -> {
+        for (JsonObject slice : listSlices(client, new ResourceKey(settings.namespace(), settings.service()))) {
             for (JsonObject endpoint : Json.objects(slice, "endpoints")) {
                 Json.list(endpoint, "addresses")
                         .forEach(address -> Json.objects(slice, "ports")
@@ -78,10 +76,19 @@ final class WebhookReplicas {
                                         Json.text(endpoint, "targetRef", "uid"),
                                         host(address.getAsString()) + ":" + Json.number(443, port, "port")))));
             }
-        });
+        }
         pods = List.copyOf(found);
         answers.keySet().retainAll(new HashSet<>(pods));
         silent.clear();
+    }
+
+    /** The EndpointSlices of a Service. */
+    static List<JsonObject> listSlices(KubeClient client, ResourceKey service) {
+        var slices = new ArrayList<JsonObject>();
+        client.list(
+                ListQuery.all(SLICES).in(service.namespace()).labelled("kubernetes.io/service-name=" + service.name()),
+                slices::add);
+        return slices;
     }
 
     /** The address as it is written in a URL. */

@@ -55,6 +55,7 @@ public final class EtcdInstallation {
                 .withoutDisruptionBudget()
                 .namespacesVariable(NAMESPACES)
                 .envFromValue(SERVE_V1BETA2, "serveV1beta2")
+                .envFromValue("OPERATORLIB_LEASE_SECONDS", "leaseSeconds")
                 // the zones of members, and whether there is a better node for one
                 .grantIfClusterWide(allowReading("nodes"))
                 // backups and restores run the image of the operator's own pod
@@ -62,7 +63,14 @@ public final class EtcdInstallation {
                 // installations have these names, and kubectl apply would leave roles of other names behind
                 .roleName(NAME)
                 .ownRole(NAME + "-election", "leases")
-                .ownRole(NAME + "-webhook", "secrets", "endpointslices", "etcdclusters", "etcdbackups", "etcdrestores")
+                .ownRole(
+                        NAME + "-webhook",
+                        "secrets",
+                        "services",
+                        "endpointslices",
+                        "etcdclusters",
+                        "etcdbackups",
+                        "etcdrestores")
                 .ownRole(NAME + "-image", "pods")
                 .addOptional("deletionPolicy", files.apply("deploy/deletion-policy.yaml"))
                 .addOptional(

@@ -6,6 +6,9 @@ affinity: {}
 # the API version of the CoreOS operator; without it, the API server need not reach webhookPort
 serveV1beta2: true
 
+# The duration of the operator's Lease. A longer one lets a write outlast slow admission webhooks, and delays the takeover after a crash.
+leaseSeconds: 15
+
 # admission policies that refuse deletions which would lose protected data or a CA, and refuse older CRDs
 deletionPolicy: true
 # an admission policy that warns of unsafe settings in an EtcdCluster

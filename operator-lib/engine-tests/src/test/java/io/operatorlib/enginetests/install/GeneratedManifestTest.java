@@ -19,6 +19,7 @@ import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PolicyRule;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -150,12 +151,49 @@ class GeneratedManifestTest {
     }
 
     @Test
-    void onlyConversionsReachReplicasThatAreNotReady() {
-        assertThat(FULL.installManifest()).contains("publishNotReadyAddresses: true");
-        assertThat(FULL.webhookServer(ConversionServer.behindService("web").port(8443))
+    void underTheRulesOf04ConversionsAlwaysReachReplicasThatAreNotReady() {
+        Operator former = FULL.defaults(Defaults.V0_4);
+        assertThat(former.installManifest())
+                .contains("publishNotReadyAddresses: true", "terminationGracePeriodSeconds: 30")
+                .doesNotContain("preStop");
+        assertThat(grants(former.installManifest())).doesNotContain("patch services in web");
+        assertThat(former.webhookServer(ConversionServer.behindService("web").port(8443))
                         .installManifest())
                 .contains("containerPort: 8443")
                 .doesNotContain("publishNotReadyAddresses");
+    }
+
+    @Test
+    void anOperatorThatConvertsMayOpenItsServiceToReplicasThatAreNotReady() {
+        assertThat(FULL.installManifest()).doesNotContain("publishNotReadyAddresses");
+        assertThat(grants(FULL.installManifest())).contains("patch services in web");
+        assertThat(grants(FULL.webhookServer(ConversionServer.behindService("web"))
+                        .installManifest()))
+                .doesNotContain("patch services in web");
+    }
+
+    @Test
+    void onlyAPodWithAWebhookAndWithoutAHookOfItsOwnSleepsBeforeItStops() {
+        assertThat(Json.number(0, container(FULL.installManifest()), "lifecycle", "preStop", "sleep", "seconds"))
+                .isEqualTo(5);
+        assertThat(FULL.installManifest()).contains("terminationGracePeriodSeconds: 35");
+        assertThat(PLAIN.installManifest())
+                .contains("terminationGracePeriodSeconds: 30")
+                .doesNotContain("preStop");
+
+        assertThat(withPod("spec: {containers: [{name: web, lifecycle: {preStop: {exec: {command: [leave]}}}}]}"))
+                .contains("leave", "terminationGracePeriodSeconds: 30")
+                .doesNotContain("sleep");
+        assertThat(withPod("""
+                spec:
+                  terminationGracePeriodSeconds: 2
+                  containers: [{name: web, lifecycle: {postStart: {exec: {command: [greet]}}}}]
+                """)).contains("greet", "sleep", "terminationGracePeriodSeconds: 7");
+    }
+
+    private static String withPod(String yaml) {
+        return FULL.installation(Operators.IMAGE.podTemplate(Operators.template(yaml)))
+                .installManifest();
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.slf4j.Logger;
  * @param preparation completes each CRD before it is registered
  * @param conversions those that the operator serves
  * @param defaulted the kinds whose specs an admission webhook writes
+ * @param deleted what earlier engines of this process have registered
  */
 public record CrdRegistration(
         List<Crd> crds,
@@ -31,7 +32,8 @@ public record CrdRegistration(
         CrdPolicy policy,
         Preparation preparation,
         List<Conversion<?, ?>> conversions,
-        List<Kind<?, ?>> defaulted) {
+        List<Kind<?, ?>> defaulted,
+        DeletedCrds deleted) {
     private static final Logger LOG = Loggers.get(CrdRegistration.class);
 
     /** Short, because a person fixes the problem and wants to see soon whether that helped. */
@@ -52,7 +54,7 @@ public record CrdRegistration(
 
     /** The registration of a dry run, which writes no CRD. */
     public CrdRegistration withoutCrds() {
-        return new CrdRegistration(List.of(), fieldManager, policy, preparation, List.of(), List.of());
+        return new CrdRegistration(List.of(), fieldManager, policy, preparation, List.of(), List.of(), deleted);
     }
 
     /** The operator's conversion that has this hub. */
@@ -69,10 +71,14 @@ public record CrdRegistration(
      */
     public void register(Crd crd, KubeApi kube, Scheduler scheduler, InstalledCrds installed, Consumer<String> problem)
             throws InterruptedException {
+        if (policy == CrdPolicy.APPLY) {
+            deleted.awaitReturn(crd, kube, scheduler, problem);
+        }
         var registrar = new CrdRegistrar(kube, scheduler, fieldManager, policy);
         while (!tryRegister(registrar, crd, installed, problem)) {
             scheduler.sleep(AFTER_REFUSAL);
         }
+        deleted.noteRegistered(crd);
     }
 
     private static boolean tryRegister(

@@ -36,6 +36,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** The roles that an operator's wiring gives, and the check that it has them. */
@@ -138,6 +140,31 @@ class AccessTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "events.k8s.io"})
+    void eitherGroupOfEventsIsEnoughToBecomeReady(String group) {
+        try (var world = new World()) {
+            grant(world, """
+                    apiVersion: rbac.authorization.k8s.io/v1
+                    kind: ClusterRole
+                    metadata: {name: by-hand}
+                    rules:
+                    - {apiGroups: [demo.operatorlib.io, apiextensions.k8s.io], resources: ["*"], verbs: ["*"]}
+                    - {apiGroups: [""], resources: [configmaps, secrets], verbs: ["*"]}
+                    - {apiGroups: ["%s"], resources: [events], verbs: [create, patch]}
+                    """.formatted(group));
+            world.sim.operator(
+                    () -> world.server.as(GREETER),
+                    ports -> world.running.add(OPERATOR.withoutHttpServer().serve(ports.environment())));
+            world.greet("hello", "a");
+            world.settle("hello");
+
+            assertThat(world.items("/api/v1/namespaces/default/events")).hasSize(1);
+            assertThat(world.running.get(0).problems()).isEmpty();
+            assertThat(world.running.get(0).ready()).isTrue();
+        }
+    }
+
     /** What the printed roles allow without their optional rules, for example {@code create leases in own}. */
     private static List<String> grants(Operator operator) {
         return grants(operator.rbacManifests().replaceAll("(?s)# Optional.*?(---|$)", "$1"));
@@ -179,6 +206,8 @@ class AccessTest {
                             "get secrets in own",
                             "update secrets in own",
                             "list endpointslices in own",
+                            "get services in own",
+                            "patch services in own",
                             "create websites in own");
         }
     }

@@ -17,6 +17,7 @@ import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
+import io.operatorlib.internal.engine.crds.DeletedCrds;
 import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.spi.Scheduler;
@@ -141,7 +142,8 @@ class DryRunTest {
     /** Returns the output and the exception of the argument {@code dry-run}. Each reconcile takes ten seconds. */
     private static <S> String runCommand(World world, Kind<S, GreetingStatus> kind, Defaults defaults) {
         var output = new StringBuilder();
-        var crds = new CrdRegistration(List.of(), "greeter", CrdPolicy.CHECK, crd -> crd, List.of(), List.of());
+        var crds = new CrdRegistration(
+                List.of(), "greeter", CrdPolicy.CHECK, crd -> crd, List.of(), List.of(), new DeletedCrds());
         var settings = new EngineSettings(
                 List.of(),
                 Map.of(),

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ElectedOperatorTest {
     private static final LeaderElection ELECTION =
@@ -99,13 +101,17 @@ class ElectedOperatorTest {
     }
 
     private Replica start(String name) {
+        return start(name, ELECTION);
+    }
+
+    private Replica start(String name, LeaderElection election) {
         var replica = new Replica(name);
         replicas.add(replica);
         replica.process = world.sim.process(name, () -> world.server.as(Caller.user(name, Caller.MASTERS)), ports -> {
             replica.scheduler = ports.scheduler();
             replica.running = LatestRules.operator("greeter")
                     .controller(controller)
-                    .leaderElection(ELECTION.identity(name))
+                    .leaderElection(election.identity(name))
                     .start(ports.environment().meterRegistry(replica.meters));
         });
         return replica;
@@ -212,6 +218,31 @@ class ElectedOperatorTest {
                 .as("the gauges show the caches of the present term")
                 .extracting(gauge -> gauge.value())
                 .containsExactly(2.0, 2.0);
+    }
+
+    /** A rolling upgrade changes the duration, and the leader loses its network just then. */
+    @ParameterizedTest
+    @CsvSource({"15, 60", "60, 15", "600, 5", "5, 600"})
+    void replicasWhoseLeasesHaveDifferentDurationsNeverLeadTogether(int before, int after) {
+        var old = leads(start("greeter-1", ELECTION.leaseDuration(Duration.ofSeconds(before))));
+        var next = start("greeter-2", ELECTION.leaseDuration(Duration.ofSeconds(after)));
+        world.sim.pass(Duration.ofSeconds(30));
+
+        cutOffUntilReplaced(old, next, before);
+        world.sim.pass(Duration.ofMinutes(3));
+        cutOffUntilReplaced(next, old, after);
+    }
+
+    private void cutOffUntilReplaced(Replica leader, Replica standby, int leaseSeconds) {
+        assertThat(leader.election().leads()).isTrue();
+        var cut = new ApiFault.Partition();
+        leader.process().begin(cut);
+        for (int halves = 0; !standby.election().leads(); halves++) {
+            assertThat(halves).as("half seconds until the standby leads").isLessThan(2 * (leaseSeconds + 5));
+            world.sim.pass(Duration.ofMillis(500));
+        }
+        assertThat(leader.election().leads()).isFalse();
+        leader.process().end(cut);
     }
 
     record Slow() implements ExternalAction {}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -15,6 +16,7 @@ import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.leader.LeaderElection;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -172,6 +174,52 @@ class ChangedCrdTest {
             greet(world, "hello");
             assertCounted(world, 2);
             world.sim.quiet(LONG);
+        }
+    }
+
+    private static void deleteCrdOfLeader(World world, Defaults rules) {
+        world.start(operator(CrdPolicy.APPLY).defaults(rules).leaderElection(LeaderElection.lease("greeter")));
+        greet(world, "hello");
+        assertCounted(world, 2);
+        world.delete(NAME);
+        world.sim.eventually(
+                World.SOON, "it is not ready", () -> !world.running.get(0).ready());
+    }
+
+    @Test
+    void aLeaderWaitsForHalfAMinuteBeforeItCreatesADeletedCrdAgain() {
+        try (var world = new World()) {
+            deleteCrdOfLeader(world, LatestRules.DEFAULTS);
+            world.sim.pass(Duration.ofSeconds(29));
+            assertThat(hasPages(world)).isFalse();
+            assertThat(world.running.get(0).problems()).anyMatch(problem -> problem.contains("was deleted"));
+
+            world.sim.eventually(Duration.ofSeconds(6), "the CRD is there again", () -> hasPages(world));
+            greet(world, "hello");
+            assertCounted(world, 2);
+        }
+    }
+
+    @Test
+    void aLeaderGoesOnAtOnceWhenItsDeletedCrdIsAppliedAgain() {
+        try (var world = new World()) {
+            deleteCrdOfLeader(world, LatestRules.DEFAULTS);
+            world.sim.pass(Duration.ofSeconds(5));
+            world.post(
+                    NAME.substring(0, NAME.lastIndexOf('/')),
+                    Crd.hub(World.GREETING).json());
+            world.sim.eventually(
+                    Duration.ofSeconds(5),
+                    "it is ready",
+                    () -> world.running.get(0).ready());
+        }
+    }
+
+    @Test
+    void underTheRulesOf04ALeaderCreatesADeletedCrdAtOnce() {
+        try (var world = new World()) {
+            deleteCrdOfLeader(world, Defaults.V0_4);
+            world.sim.eventually(Duration.ofSeconds(5), "the CRD is there again", () -> hasPages(world));
         }
     }
 

@@ -1,0 +1,63 @@
+package io.operatorlib.internal.engine.crds;
+
+import io.operatorlib.ResourceKey;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.spi.KubeApi;
+import io.operatorlib.spi.Scheduler;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/**
+ * Tells a CRD that was deleted from one that has never been installed, for all engines of one process. A leader whose CRD is deleted
+ * gives up its Lease and starts a new engine, which would otherwise create the CRD in the middle of an uninstallation.
+ */
+public final class DeletedCrds {
+    /** An uninstallation deletes the CRDs first, and the operator itself within this time. */
+    public static final Duration DELAY = Duration.ofSeconds(30);
+
+    /** A CRD that an administrator applies again is used at once. */
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final Logger LOG = Loggers.get(DeletedCrds.class);
+
+    private final Set<String> registered = ConcurrentHashMap.newKeySet();
+
+    void noteRegistered(Crd crd) {
+        registered.add(crd.name());
+    }
+
+    /** If this process has registered the CRD before, waits until it exists, or has been absent for {@link #DELAY}. */
+    void awaitReturn(Crd crd, KubeApi kube, Scheduler scheduler, Consumer<String> problem) throws InterruptedException {
+        var client = new KubeClient(kube);
+        if (!registered.contains(crd.name()) || !isAbsent(client, crd)) {
+            return;
+        }
+        problem.accept(describe(crd));
+        LOG.warn("a CRD was deleted and will be created again crd={} in={}", crd, DELAY);
+        long end = scheduler.nanoTime() + DELAY.toNanos();
+        do {
+            scheduler.sleep(INTERVAL);
+        } while (scheduler.nanoTime() - end < 0 && isAbsent(client, crd));
+    }
+
+    /** The problem that the operator reports meanwhile. */
+    public static String describe(Crd crd) {
+        return "the CRD " + crd.name() + " was deleted, and all objects of its kind with it: apply it again";
+    }
+
+    private static boolean isAbsent(KubeClient client, Crd crd) {
+        try {
+            return client.find(CrdManifest.KIND, new ResourceKey("", crd.name()))
+                    .isEmpty();
+        } catch (ApiException | KubeApi.NoReplyException e) {
+            return false; // the registration retries, and reports the problem
+        }
+    }
+}

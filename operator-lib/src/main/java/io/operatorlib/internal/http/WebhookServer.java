@@ -46,8 +46,11 @@ public final class WebhookServer implements WebhookListener {
      */
     private static final int THREADS = 1024;
 
-    /** An API server closes an unused connection after 90 seconds. If this server closed it first, a request could get lost. */
-    private static final Duration LONGEST_HEAD = Duration.ofSeconds(100);
+    /**
+     * An API server closes a connection that is idle or unused after 90 seconds. This server must not be the first, because a request
+     * that is sent at that moment fails, and is not repeated.
+     */
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(100);
 
     /** Most reviews are smaller. Even one in each thread fits into the heap. */
     static final int SMALL_BODY = 64 * 1024;
@@ -135,8 +138,9 @@ public final class WebhookServer implements WebhookListener {
             Map<String, UnaryOperator<String>> answers,
             Duration longestWait,
             boolean awaitsQuiet) {
-        var threads = RequestThreads.onDemand("webhook", THREADS, LONGEST_HEAD);
+        var threads = RequestThreads.onDemand("webhook", THREADS, LONGEST_IDLE);
         HealthServer.prepare();
+        keepIdleConnections();
         try {
             var key = new ReloadableKeyManager();
             SSLContext context = SSLContext.getInstance("TLS");
@@ -162,6 +166,16 @@ public final class WebhookServer implements WebhookListener {
             threads.close();
             throw new IllegalStateException("this JDK cannot serve TLS", e);
         }
+    }
+
+    /**
+     * The JDK closes an idle connection after 30 seconds, and at once beyond 200 of them. It reads these properties once, when the first
+     * of its servers starts, and applies them to all. What the user has set is kept.
+     */
+    private static void keepIdleConnections() {
+        var properties = System.getProperties();
+        properties.putIfAbsent("sun.net.httpserver.idleInterval", String.valueOf(LONGEST_IDLE.toSeconds()));
+        properties.putIfAbsent("sun.net.httpserver.maxIdleConnections", String.valueOf(THREADS));
     }
 
     @Override

@@ -21,7 +21,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.Slow;
 
+@Slow
 class SilentCommandIT {
     private static final String PODS = "/api/v1/namespaces/default/pods";
 

@@ -24,8 +24,10 @@ import testsupport.Await;
 import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** A third party's webhook that fails open is down, and an administrator gives the operator a Lease that outlasts it. */
+@Slow
 class SlowAdmissionIT {
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/default/leases/";
 

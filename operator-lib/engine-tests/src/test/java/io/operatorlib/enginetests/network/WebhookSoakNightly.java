@@ -30,7 +30,7 @@ import testsupport.Releases;
  * {@code tools/real-cluster --webhooks} runs it, and {@code -Doperatorlib.soak.release=0.5.0} selects the library of that release.
  */
 class WebhookSoakNightly {
-    /** The JDK closes an idle connection after 30 to 40 seconds, and the API server after 90. */
+    /** By default the JDK closes an idle connection after 30 to 40 seconds, and the API server after 90. */
     private static final List<Integer> IDLE_SECONDS = List.of(5, 30, 40, 100);
 
     private static final int UPGRADES = 5;

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketOption;
 import java.nio.channels.SocketChannel;
+import java.util.Locale;
 import java.util.Map;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ final class InterruptibleSockets extends SocketFactory {
      * runtime without the module {@code jdk.net} lacks them.
      */
     private static final Map<String, Integer> PROBES =
-            Map.of("TCP_KEEPIDLE", 15, "TCP_KEEPINTERVAL", 5, "TCP_KEEPCOUNT", 3);
+            Map.of("tcp_keepidle", 15, "tcp_keepinterval", 5, "tcp_keepcount", 3);
 
     @Override
     public Socket createSocket() throws IOException {
@@ -28,7 +29,7 @@ final class InterruptibleSockets extends SocketFactory {
         socket.setTcpNoDelay(true); // or the end of a long request waits 40 ms for a delayed acknowledgement
         socket.setKeepAlive(true);
         for (SocketOption<?> option : socket.supportedOptions()) {
-            Integer value = PROBES.get(option.name());
+            Integer value = PROBES.get(option.name().toLowerCase(Locale.ROOT));
             if (value != null) {
                 set(socket, option, value);
             }

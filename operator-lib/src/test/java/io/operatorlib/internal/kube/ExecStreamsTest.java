@@ -66,6 +66,11 @@ class ExecStreamsTest {
         var sent = new ByteArrayOutputStream();
         var silence = new InputStream() {
             @Override
+            public int read(byte[] into, int from, int length) {
+                return read();
+            }
+
+            @Override
             public int read() {
                 sent.reset();
                 timers.remove().run();

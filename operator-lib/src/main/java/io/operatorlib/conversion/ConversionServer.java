@@ -19,8 +19,9 @@ import java.util.Optional;
  * <p>The replicas share the certificates of their own certificate authority in a Secret. They write the authority into the
  * CRDs, and renew everything in time. The operator is ready when the API server has had an object converted.
  *
- * @param service the Service in front of the replicas, in their namespace; empty if there is a URL. It must publish
- *     addresses that are not ready, because an operator is not ready before its first conversion
+ * @param service the Service in front of the replicas, in their namespace; empty if there is a URL. An operator is not
+ *     ready before its first conversion, so the Service must publish addresses that are not ready. With {@link
+ *     io.operatorlib.Defaults#V0_6}, the operator sets that itself for as long as it is needed
  * @param url where the API server reaches the webhook of an operator outside the cluster; empty if there is a Service
  * @param namespace the namespace of the Service and the Secret; empty for that of the pod
  * @param port the port that the webhook listens on, to which port 443 of the Service leads

@@ -217,7 +217,21 @@ final class HelmChartIT {
                  affinity: null, tolerations: null, env: null, podSecurityContext: null, priorityClassName: null}
                 """)) {
             var expected = renderWithoutContents(helm, released(Releases.last(), "chart"), values);
+            expected.forEach(HelmChartIT::drainWebhook);
             assertThat(renderWithoutContents(helm, CHART, values)).containsAll(expected);
+        }
+    }
+
+    /** The correction since 0.5.0, as in {@code tools/compatibility/corrections.txt}. */
+    private static void drainWebhook(JsonObject object) {
+        if (Json.text(object, "kind").equals("Service")) {
+            Json.object(object, "spec").remove("publishNotReadyAddresses");
+        } else if (Json.text(object, "kind").equals("Deployment")) {
+            JsonObject pod = Json.object(object, "spec", "template", "spec");
+            pod.addProperty("terminationGracePeriodSeconds", 35);
+            Json.objects(pod, "containers")
+                    .get(0)
+                    .add("lifecycle", Json.parse("{\"preStop\":{\"sleep\":{\"seconds\":5}}}"));
         }
     }
 

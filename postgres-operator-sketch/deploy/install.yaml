@@ -182,6 +182,15 @@ rules:
   - postgresclusters
   verbs:
   - create
+- apiGroups:
+  - ""
+  resources:
+  - services
+  resourceNames:
+  - postgres-operator
+  verbs:
+  - get
+  - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -230,7 +239,6 @@ spec:
     targetPort: webhook
   selector:
     app: postgres-operator
-  publishNotReadyAddresses: true
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -255,7 +263,7 @@ spec:
         app: postgres-operator
     spec:
       serviceAccountName: postgres-operator
-      terminationGracePeriodSeconds: 30
+      terminationGracePeriodSeconds: 35
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -315,3 +323,7 @@ spec:
           containerPort: 8080
         - name: webhook
           containerPort: 9443
+        lifecycle:
+          preStop:
+            sleep:
+              seconds: 5

@@ -259,10 +259,8 @@ final class ControllerLoop<S, T> {
         Stream<String> calls = Stream.concat(workers.listWaiting().stream(), state.poller.listWaiting().stream())
                 .sorted(Comparator.comparing(WaitingCall::age).reversed())
                 .map(call -> call.resource() + ": " + call.describe());
-        Stream<String> writes = state.writeTurns.waiting().entrySet().stream()
-                .map(each -> each.getKey() + ": a write waits for its turn at " + each.getValue());
-        Stream<String> lines =
-                Stream.concat(writes, state.poller.describeLines()).sorted();
+        Stream<String> lines = Stream.concat(state.writeTurns.describeLines(), state.poller.describeLines())
+                .sorted();
         return Stream.concat(calls, lines).map(kind::concat).toList();
     }
 

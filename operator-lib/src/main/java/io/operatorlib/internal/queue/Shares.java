@@ -75,7 +75,7 @@ public final class Shares<K> {
         }
 
         boolean hasPlaceFor(Rank rank) {
-            return taken < places && (rank != Rank.RETRY || retries < Math.max(1, places / 2));
+            return taken < places && (rank != Rank.RETRY || retries < places / 2);
         }
 
         void count(Rank rank, int difference) {
@@ -97,10 +97,12 @@ public final class Shares<K> {
      * Tells whether the key has a place now. A key that was handed the place of another server keeps that one for this run, because it
      * would otherwise hold two. A key that stands in the line keeps its position, unless it has become {@link Rank#AWAITED}.
      */
-    public synchronized boolean enter(K key, Share share, Rank rank) {
+    public synchronized boolean enter(K key, Share share, Rank wanted) {
         if (holders.containsKey(key)) {
             return true;
         }
+        // a single place has no half, and retries that go first would keep it for themselves
+        Rank rank = wanted == Rank.RETRY && share.places() == 1 ? Rank.ROUTINE : wanted;
         Ticket before = waiters.get(key);
         if (before != null && before.share.equals(share) && (rank != Rank.AWAITED || before.rank == rank)) {
             return false;
@@ -116,6 +118,15 @@ public final class Shares<K> {
         server.line(rank).add(key);
         waiters.put(key, ticket);
         return false;
+    }
+
+    /** As {@link #enter}, but the place passes to another key at once. The first key can then ask for a further one. */
+    public synchronized boolean enterFor(K key, K holder, Share share, Rank rank) {
+        if (!enter(key, share, rank)) {
+            return false;
+        }
+        holders.put(holder, Objects.requireNonNull(holders.remove(key)));
+        return true;
     }
 
     /** Tells whether the key has a place at another server than this one. */

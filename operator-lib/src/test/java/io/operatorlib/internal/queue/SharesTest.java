@@ -60,6 +60,15 @@ class SharesTest {
     }
 
     @Test
+    void retriesTakeTurnsWithTheOthersAtASinglePlace() {
+        enter(Rank.RETRY, "holder");
+        enter(Rank.ROUTINE, "x");
+        enter(Rank.RETRY, "a");
+
+        assertThat(drain("holder")).containsExactly("x", "a");
+    }
+
+    @Test
     void aKeyStandsInOneLineAtATime() {
         enter(Rank.ROUTINE, "holder", "x", "y");
         assertThat(shares.enter("x", TWO_PLACES, Rank.ROUTINE)).isTrue();

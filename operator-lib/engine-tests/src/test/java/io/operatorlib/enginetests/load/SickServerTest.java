@@ -6,7 +6,10 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.reflect.Reflection;
+import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
+import io.operatorlib.Plan;
 import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
@@ -16,9 +19,12 @@ import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.InMemoryObjects;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +45,8 @@ class SickServerTest {
     private final Map<String, Topic> topics = new HashMap<>();
     private final Map<String, Server> listings = new HashMap<>();
     private final Map<String, Server> writes = new HashMap<>();
+
+    private UnaryOperator<Controller<Spec, Status>> declarations = controller -> controller;
 
     @AfterEach
     void close() {
@@ -85,7 +93,8 @@ class SickServerTest {
     }
 
     private void start(int count, UnaryOperator<ExternalSystem<Spec, Status>> settings) {
-        crowd.start(scheduler -> Crowd.controller()
+        crowd.start(scheduler -> declarations
+                .apply(Crowd.controller())
                 .manages(settings.apply(ExternalSystem.of(APP, "example.com/broker", meta -> meta.name())
                         .kind(TOPIC, new Client(scheduler))))
                 .reconcile(seen -> Crowd.planSettings(seen)
@@ -160,20 +169,33 @@ class SickServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 20", "false, 100", "true, 20", "true, 100"})
-    void aBlockingClientHasNoMoreCallsOpenThanUnderTheFormerRules(boolean declaresServers, int count) {
-        int former = countOpenCalls(Defaults.V0_4, declaresServers, count);
+    @CsvSource({
+        "false, 20, false",
+        "false, 100, false",
+        "true, 20, false",
+        "true, 100, false",
+        "false, 40, true",
+        "true, 40, true"
+    })
+    void aBlockingClientHasNoMoreCallsOpenThanUnderTheFormerRules(boolean declaresServers, int count, boolean edits) {
+        int former = countOpenCalls(Defaults.V0_4, declaresServers, count, edits);
 
-        assertThat(countOpenCalls(LatestRules.DEFAULTS, declaresServers, count)).isLessThanOrEqualTo(former);
+        assertThat(countOpenCalls(LatestRules.DEFAULTS, declaresServers, count, edits))
+                .isLessThanOrEqualTo(former);
     }
 
-    private static int countOpenCalls(Defaults defaults, boolean declaresServers, int count) {
+    private static int countOpenCalls(Defaults defaults, boolean declaresServers, int count, boolean edits) {
         var test = new SickServerTest();
         try (Crowd own = test.crowd) {
             own.defaults = defaults;
             test.start(count, declaresServers);
-            test.listingsOf("east").fallSick(Health.BLOCKS, ofSeconds(100));
-            own.pass(600);
+            test.listingsOf("east").fallSick(Health.BLOCKS, ofSeconds(edits ? 45 : 100));
+            for (int round = 0; round < 12; round++) {
+                if (edits) {
+                    own.editAll();
+                }
+                own.pass(32);
+            }
             return test.listingsOf("east").mostOpen;
         }
     }
@@ -214,6 +236,70 @@ class SickServerTest {
         assertThat(crowd.countReady()).isEqualTo(101);
         assertThat(crowd.cluster.mutationsByOperator().stream().skip(writesBefore))
                 .noneMatch(request -> request.resource().equals("apps"));
+    }
+
+    @Test
+    void aCleanupOfKeptObjectsWaitsForItsOwnListingWhileOtherHostsAreDown() {
+        var backedUp = new HashSet<String>();
+        declarations = controller -> controller.cleanup("example.com/backup", seen -> {
+            TOPIC.find(seen, "events").ifPresent(any -> backedUp.add(seen.meta().name()));
+            return Plan.withoutStatus();
+        });
+        start(60, system -> system.keptIf(any -> true));
+        listingsOf("east").fallSick(Health.HANGS, Duration.ZERO);
+        crowd.time(() -> crowd.condition(OTHER, "Reconciled").contains(SILENT));
+        assertThat(crowd.condition(OTHER, "Reconciled")).contains(SILENT);
+
+        crowd.cluster.delete(APP, OTHER);
+
+        assertThat(crowd.time(() -> !crowd.exists(OTHER))).isLessThan(ofMinutes(8));
+        assertThat(backedUp).containsExactly(OTHER);
+    }
+
+    @Test
+    void theWritesOfAnIndependentPartDoNotWaitForAnotherSystem() {
+        record Entry(int size) {}
+        var entry = ExternalKind.of("entry", Entry.class);
+        var directory = new InMemoryObjects<Entry>();
+        var plans = new AtomicInteger();
+        crowd.start(scheduler -> Crowd.controller()
+                .manages(ExternalSystem.of(APP, "example.com/broker", meta -> meta.name())
+                        .kind(TOPIC, new Client(scheduler)))
+                .manages(ExternalSystem.of(APP, "example.com/directory", meta -> meta.name())
+                        .kind(entry, slowly(directory, scheduler)))
+                .reconcile(seen -> {
+                    assertThat(plans.incrementAndGet()).isLessThan(2000);
+                    Plan<Status> none = Plan.withoutStatus();
+                    return Crowd.planSettings(seen)
+                            .independently(none.apply(
+                                    TOPIC, "events", new Topic(seen.spec().size())))
+                            .independently(none.apply(
+                                    entry,
+                                    seen.meta().name(),
+                                    new Entry(seen.spec().size())));
+                }));
+        crowd.populate(40);
+        writesOf("east").fallSick(Health.HANGS, Duration.ZERO);
+
+        crowd.editAll();
+        crowd.pass(20);
+
+        assertThat(crowd.sim.escaped()).isEmpty();
+        assertThat(directory.objects().values())
+                .as("all but the four whose plans hang at the broker")
+                .filteredOn(each -> each.size() == 2)
+                .hasSize(36);
+    }
+
+    /** A client whose updates take 300 ms. */
+    @SuppressWarnings("unchecked") // a proxy of the same interface
+    private static <D> ExternalClient<D> slowly(ExternalClient<D> client, Scheduler scheduler) {
+        return Reflection.newProxy(ExternalClient.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("update")) {
+                scheduler.sleep(Duration.ofMillis(300));
+            }
+            return method.invoke(client, arguments);
+        });
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceConfigurationError;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -408,19 +409,22 @@ class ExternalObjectsTest {
         assertThat(broker.queues.objects()).containsOnlyKeys("x", "y");
     }
 
-    @Test
-    void anErrorOfAWriteIsReportedWithoutItsPassword() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anErrorOfAWriteIsReportedWithoutItsPassword(boolean ofLinkage) {
         broker.start();
         broker.declare("a", 1);
         broker.fault = (what, call) -> {
             if (what.startsWith("setPassword")) {
-                throw new NoClassDefFoundError("Driver for " + call.password());
+                String text = "Driver for " + call.password();
+                throw ofLinkage ? new NoClassDefFoundError(text) : new ServiceConfigurationError(text);
             }
         };
 
         broker.patch("a", "{'metadata':{'annotations':{'rotate':'1'}}}");
 
-        assertThat(broker.status("a")).contains("NoClassDefFoundError: Driver for ***");
+        assertThat(broker.status("a"))
+                .contains((ofLinkage ? "NoClassDefFoundError" : "ServiceConfigurationError") + ": Driver for ***");
         assertThat(broker.isReady("a")).isFalse();
     }
 

@@ -15,6 +15,10 @@ public record Polled(ExternalState<?> state, @Nullable Cause cause) {
     public static final Polled AFTER_ACTION = pending("not polled since the last action", Cause.Type.ACTION_RAN);
     public static final Polled AFTER_EDIT = pending("not polled since the spec has changed", Cause.Type.SPEC_CHANGED);
 
+    /** In place of a listing that has become too old to show. */
+    public static final Polled AFTER_SILENCE =
+            pending("not polled since its server has fallen silent", Cause.Type.NOT_POLLED);
+
     private static Polled pending(String reason, Cause.Type type) {
         return new Polled(ExternalState.pending(reason), Cause.of(type));
     }

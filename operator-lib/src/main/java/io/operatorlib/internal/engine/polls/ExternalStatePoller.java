@@ -219,9 +219,8 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     public void forget(ResourceKey key) {
         allSlots(key).forEach(slot -> {
-            turns.leaveLine(slot);
-            // a poll in flight keeps its place at the server until it ends
-            if (!table.forget(slot) && turns.leave(slot)) {
+            table.forget(slot);
+            if (turns.forget(slot)) {
                 gate.open();
             }
         });
@@ -337,9 +336,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
 
     /** One line for each listing that waits for a place at its server. */
     public Stream<String> describeLines() {
-        return turns.waiting().entrySet().stream()
-                .map(each -> each.getKey().key() + ": " + describe(each.getKey()) + " waits for its turn at "
-                        + each.getValue());
+        return turns.describeLines(slot -> slot.key() + ": " + describe(slot));
     }
 
     private String describe(Slot slot) {
@@ -481,8 +478,8 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
      * <ol>
      *   <li>A listing is postponed during a pause for which its server has asked.
      *   <li>It calls the server if it has a place there.
-     *   <li>Otherwise it stands in the server's line. If that server is silent, it shows a failure meanwhile, because its turn may be
-     *       many timeouts away. A deletion that could go on after a failure waits for one of its own.
+     *   <li>Otherwise it stands in the server's line. If that server is silent, the last listing no longer counts, because the next
+     *       may be many timeouts away. Only a deletion that can go on with the last listing keeps it.
      * </ol>
      */
     private Optional<Polled> list(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) throws Exception {
@@ -496,17 +493,17 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             poll.substitute = substitute.orElse(null);
             return Optional.of(turns.list(poll, kind, seen));
         }
-        boolean showsFailure =
-                seen.externalState(poll.slot.type()) instanceof ExternalState.Unknown<?> unknown && !unknown.pending();
-        if (kind.isSilent(poll.slot.key()) && !showsFailure && substitute.isEmpty()) {
-            return Optional.of(Polled.failed(ManagedKind.SILENT, Cause.Type.TIMEOUT));
+        if (kind.isSilent(poll.slot.key())
+                && seen.externalState(poll.slot.type()).known().isPresent()
+                && substitute.isEmpty()) {
+            return Optional.of(Polled.AFTER_SILENCE);
         }
         table.postpone(poll, scheduler.nanoTime() + Shares.RECHECK.toNanos());
         return Optional.empty();
     }
 
     private void report(Slot slot, Polled result) {
-        if (!stopped) { // a stop interrupts the polls
+        if (!stopped && !result.isPending()) { // a stop interrupts the polls
             monitor.ended(slot, result);
         }
     }

@@ -119,11 +119,10 @@ final class ExternalStateTable {
         }
     }
 
-    /** Drops a slot of a resource that no longer exists, and tells whether its poll is still in flight. */
-    synchronized boolean forget(Slot slot) {
-        var entry = entries.remove(slot);
+    /** Drops a slot of a resource that no longer exists. */
+    synchronized void forget(Slot slot) {
+        entries.remove(slot);
         removeDue(slot);
-        return entry != null && entry.poll != null;
     }
 
     /** The state for a resource whose spec has this fingerprint. */

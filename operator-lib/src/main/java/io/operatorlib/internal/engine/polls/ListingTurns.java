@@ -16,6 +16,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the listings that one controller has open at each server of its external systems.
@@ -31,11 +34,17 @@ final class ListingTurns<S, T> {
     private final ExternalStateTable table;
     private final Scheduler scheduler;
     private final Rules rules;
-    private final Shares<Slot> shares = new Shares<>();
+    private final Shares<Holder> shares = new Shares<>();
     private final Multiset<Share> open = ConcurrentHashMultiset.create();
 
     /** The overdue listings that still have their places, with the end of their grace, the earliest first. */
     private final Map<Poll, Long> overdue = new LinkedHashMap<>();
+
+    /**
+     * A slot stands in the line, and is handed a place. The poll that calls the server then takes that place over, because the slot's next
+     * poll may begin before this one has ended.
+     */
+    private record Holder(Slot slot, @Nullable Poll poll) {}
 
     /** @param polls the controller's places for polls */
     ListingTurns(int polls, ExternalStateTable table, Scheduler scheduler, Rules rules) {
@@ -47,9 +56,11 @@ final class ListingTurns<S, T> {
 
     /** Tells whether the listing may call its server now. Otherwise it stands in the line. */
     boolean enter(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
-        return kind.findShare(seen, polls)
-                .map(share -> shares.enter(poll.slot, share, rank(poll, kind, seen)))
+        poll.entered = kind.findShare(seen, polls)
+                .map(share -> shares.enterFor(
+                        new Holder(poll.slot, null), new Holder(poll.slot, poll), share, rank(poll, kind, seen)))
                 .orElse(true);
+        return poll.entered;
     }
 
     /** After a start, plans wait for all listings. Only those of new resources go first then, so that edits can pass the others. */
@@ -103,33 +114,33 @@ final class ListingTurns<S, T> {
         }
     }
 
-    /** Called when the thread of a poll ends. */
+    /** Called when the thread of a poll ends. One that has not called the server passes on a place that its slot was handed. */
     void end(Poll poll) {
-        boolean hasPlace;
         synchronized (overdue) {
-            // after the grace, the slot's place may be that of a later poll
-            hasPlace = overdue.remove(poll) != null || !poll.overdue;
+            overdue.remove(poll);
         }
-        if (hasPlace) {
-            var unused = leave(poll.slot);
-        }
+        var unused = leave(new Holder(poll.slot, poll.entered ? poll : null));
     }
 
-    /** Hands the slot's place to the next listing that still exists, and returns whether there is one. */
-    boolean leave(Slot slot) {
-        Optional<Slot> next = shares.leave(slot);
-        while (next.isPresent() && !table.hasten(next.get(), scheduler.nanoTime())) {
+    /** Forgets the slot of a resource that no longer exists, and returns whether another listing has become due. */
+    boolean forget(Slot slot) {
+        var holder = new Holder(slot, null);
+        shares.leaveLine(holder);
+        return leave(holder);
+    }
+
+    /** Hands a place to the next listing that still exists, and returns whether there is one. */
+    private boolean leave(Holder holder) {
+        Optional<Holder> next = shares.leave(holder);
+        while (next.isPresent() && !table.hasten(next.get().slot(), scheduler.nanoTime())) {
             next = shares.leave(next.get());
         }
         return next.isPresent();
     }
 
-    void leaveLine(Slot slot) {
-        shares.leaveLine(slot);
-    }
-
-    /** The listings that stand in a line, each with the name of its system. */
-    Map<Slot, String> waiting() {
-        return shares.waiting();
+    /** One line of text for each listing that waits for a place at its server. */
+    Stream<String> describeLines(Function<Slot, String> name) {
+        return shares.waiting().entrySet().stream()
+                .map(each -> name.apply(each.getKey().slot()) + " waits for its turn at " + each.getValue());
     }
 }

@@ -31,6 +31,9 @@ final class Poll {
     /** Whether the deadline has passed, so that the result does not count. */
     volatile boolean overdue;
 
+    /** Whether the poll has got a place at the server of its listing. */
+    volatile boolean entered;
+
     /** The fingerprint of the spec that the poll has seen. */
     volatile @Nullable Long spec;
 

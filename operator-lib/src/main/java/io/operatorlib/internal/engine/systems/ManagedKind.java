@@ -50,7 +50,7 @@ public final class ManagedKind<S, T, D> {
     private static final int SILENT_SYSTEM = 2 * SILENT_SERVER;
 
     /** Why a listing is unknown that its plan does not wait for. */
-    public static final String SILENT = "the server does not answer: its last listings have all timed out";
+    private static final String SILENT = "the server does not answer: its last listings have all timed out";
 
     private final SystemSettings<S, T> system;
     private final ExternalKind<D> kind;
@@ -141,7 +141,7 @@ public final class ManagedKind<S, T, D> {
     /** Completes "waiting until" for a write; empty if it may begin. */
     Optional<String> takeTurnForStep(Observed<S, T> seen) {
         boolean mayBegin = !rules.guardsServers()
-                || turns.moveTo(
+                || turns.enterForStep(
                         seen.meta().key(), findShare(seen, turns.workers()).orElseThrow());
         return mayBegin
                 ? Optional.empty()
@@ -196,7 +196,7 @@ public final class ManagedKind<S, T, D> {
     }
 
     boolean isAboutToBeListed(Observed<S, T> seen) {
-        return isPending(seen) && !isInLongPause(seen) && !isSilent(seen.meta().key());
+        return isPending(seen) && !isInLongPause(seen);
     }
 
     private boolean isPending(Observed<S, T> seen) {
@@ -235,6 +235,8 @@ public final class ManagedKind<S, T, D> {
         } catch (Exception e) {
             timedOut = call.hasTimedOut(e);
             throw call.fail(e);
+        } catch (Error e) {
+            throw call.checkConcealed(e);
         } finally {
             replaceLoad(seen.meta().key(), new Load(findServer(seen), call.requests()));
             if (!isOverdue.getAsBoolean()) {
@@ -271,6 +273,8 @@ public final class ManagedKind<S, T, D> {
         } catch (StackOverflowError | AssertionError | LinkageError e) {
             // such as a class of the driver that is missing
             throw call.fail(new IllegalStateException(e.toString(), e));
+        } catch (Error e) {
+            throw call.checkConcealed(e);
         } finally {
             lastWrites.put(seen.meta().key(), scheduler.nanoTime());
         }

@@ -59,7 +59,16 @@ public final class ManagedSystems<S, T> {
 
     /** Tells whether a listing is about to arrive. No plan is made before, or each write and each restart would change the conditions. */
     public boolean awaitListing(Observed<S, T> seen) {
-        return !kinds.isEmpty() && findRead(seen).anyMatch(kind -> kind.isAboutToBeListed(seen));
+        return !kinds.isEmpty()
+                && findRead(seen).anyMatch(kind -> kind.isAboutToBeListed(seen) && !goesOnWithout(kind, seen));
+    }
+
+    /**
+     * A plan stops at the step of a silent server, and says so. But nothing would stop a cleanup that only reads objects that are kept, and
+     * it could skip its last backup.
+     */
+    private boolean goesOnWithout(ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
+        return kind.isSilent(seen.meta().key()) && findNeeded(seen).anyMatch(kind::equals);
     }
 
     /** Tells whether a listing is from before a change of the credentials, or from before the deletion of the resource. */
@@ -112,7 +121,7 @@ public final class ManagedSystems<S, T> {
                 plan.requeueAfter());
         boolean mayRun = expansion
                 .findShare()
-                .map(server -> turns.enter(from.key(), server))
+                .map(server -> turns.enterForPlan(from.key(), server))
                 .orElse(true);
         return mayRun ? Optional.of(expanded) : Optional.empty();
     }

@@ -121,6 +121,14 @@ final class RunningCall implements ExternalCall {
         return new ActionRejectedException(reason, message);
     }
 
+    /** Returns the error if it has no secret in its message, and otherwise throws an exception without the secret. */
+    Error checkConcealed(Error e) {
+        if (fail(new IllegalStateException(e.toString(), e)) instanceof ActionRejectedException concealed) {
+            throw concealed;
+        }
+        return e;
+    }
+
     /** Tells whether a write has failed for a reason that would fail each other write too, or forbids it. */
     static boolean stopsOthers(Exception e) {
         return e instanceof InterruptedException

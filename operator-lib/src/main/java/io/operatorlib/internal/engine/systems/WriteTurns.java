@@ -4,16 +4,29 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.queue.Shares;
 import io.operatorlib.internal.queue.Shares.Share;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Limits how many resources of one controller write to a server at a time. A resource keeps its place until its reconcile ends, or until it
- * writes to another server, so that the writes of one plan need only one listing.
+ * Limits how many resources of one controller write to a server at a time.
+ *
+ * <p><b>Flow.</b> A resource has a place or stands in a line at each system apart, so the independent parts of its plan do not cost each
+ * other their turns. It keeps a place that it has used until its reconcile ends, or until it writes to another system. So the writes of one
+ * plan need only one listing.
  */
 public final class WriteTurns {
+    /** Stands for all systems where a whole plan takes one place. */
+    private static final String WHOLE_PLAN = "";
+
     private final int workers;
     private final Consumer<ResourceKey> reconcile;
-    private final Shares<ResourceKey> shares = new Shares<>();
+    private final Shares<Turn> shares = new Shares<>();
+    private final Set<String> systems = ConcurrentHashMap.newKeySet();
+    private final Map<ResourceKey, Turn> inUse = new ConcurrentHashMap<>();
+
+    private record Turn(ResourceKey resource, String system) {}
 
     /** @param reconcile receives each resource whose turn has come */
     public WriteTurns(int workers, Consumer<ResourceKey> reconcile) {
@@ -25,30 +38,46 @@ public final class WriteTurns {
         return workers;
     }
 
+    /** Tells whether a plan whose first write goes to this server may begin. Otherwise the resource stands in the server's line. */
+    boolean enterForPlan(ResourceKey resource, Share share) {
+        systems.add(WHOLE_PLAN);
+        return shares.enter(new Turn(resource, WHOLE_PLAN), share, Shares.Rank.ROUTINE);
+    }
+
     /** Tells whether the resource may write to the server now. Otherwise it stands in the server's line. */
-    boolean enter(ResourceKey resource, Share share) {
-        return shares.enter(resource, share, Shares.Rank.ROUTINE);
-    }
-
-    /** As {@link #enter}, after the resource has left its place at another server. */
-    boolean moveTo(ResourceKey resource, Share share) {
-        if (shares.holdsOther(resource, share)) {
-            leave(resource);
+    boolean enterForStep(ResourceKey resource, Share share) {
+        systems.add(share.system());
+        var turn = new Turn(resource, share.system());
+        if (shares.holdsOther(turn, share)) {
+            leave(turn); // the resource has moved to another server
         }
-        return enter(resource, share);
+        if (!shares.enter(turn, share, Shares.Rank.ROUTINE)) {
+            return false;
+        }
+        Turn before = inUse.put(resource, turn);
+        if (before != null && !before.equals(turn)) {
+            leave(before);
+        }
+        return true;
     }
 
-    /** Ends a resource's turn, if it has one. */
+    /** Ends all turns of a resource. It stays in its lines. */
     public void leave(ResourceKey resource) {
-        shares.leave(resource).ifPresent(reconcile);
+        inUse.remove(resource);
+        systems.forEach(system -> leave(new Turn(resource, system)));
+    }
+
+    private void leave(Turn turn) {
+        shares.leave(turn).map(Turn::resource).ifPresent(reconcile);
     }
 
     void forget(ResourceKey resource) {
-        shares.leaveLine(resource);
+        systems.forEach(system -> shares.leaveLine(new Turn(resource, system)));
     }
 
-    /** The resources that stand in a line, each with the name of the system. */
-    public Map<ResourceKey, String> waiting() {
-        return shares.waiting();
+    /** One line of text for each write that waits for a place at its server. */
+    public Stream<String> describeLines() {
+        return shares.waiting().entrySet().stream()
+                .map(each -> each.getKey().resource() + ": a write waits for its turn at " + each.getValue());
     }
 }

@@ -6,9 +6,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.SequenceInputStream;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +15,10 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
@@ -31,7 +32,7 @@ import javax.net.ssl.SSLParameters;
  * <p><b>Flow.</b> A request gets a thread of its own, which receives the body, waits for one of {@value #CALLS} places, and calls the
  * function. A body beyond {@value #SMALL_BODY} bytes also waits for memory: before the rest of it is received, and before it is parsed.
  *
- * <p><b>Guarantees.</b> Neither unused connections nor one body that is late hold up another request.
+ * <p><b>Guarantees.</b> Neither unused connections nor one body that is late hold up another request of a usual size.
  *
  * <p><b>Limits.</b> A request of more than {@value #LARGEST_BODY} bytes is refused with 413. One that has waited, or has been arriving,
  * for {@value #LONGEST_WAIT_SECONDS} seconds is refused with 503 and {@code Retry-After}, so that the API server sends it again.
@@ -64,8 +65,12 @@ public final class WebhookServer implements WebhookListener {
      */
     private static final int LARGEST_AT_ONCE = LARGEST_BODY;
 
-    /** The mere text of large bodies. A body that is late holds half of it at most, so any other one still fits. */
-    private static final int LARGEST_ARRIVING = 2 * LARGEST_BODY;
+    /**
+     * The mere text of large bodies. A body that is late holds half of it at most, so any other one still fits. The heap of a generated
+     * pod has no room for a second body of the largest size beside one that is being parsed, so only a smaller one fits there.
+     */
+    private static final int LARGEST_ARRIVING = (int) Math.max(
+            LARGEST_BODY, Math.min(2 * LARGEST_BODY, Runtime.getRuntime().maxMemory() / 10));
 
     /** An API server waits for 30 seconds at most. */
     private static final int LONGEST_WAIT_SECONDS = 10;
@@ -219,13 +224,12 @@ public final class WebhookServer implements WebhookListener {
         // memory is taken only for a body that has begun to arrive; each wait for it is interrupted at the limit
         byte[] beginning = exchange.getRequestBody().readNBytes(SMALL_BODY + 1);
         if (beginning.length <= SMALL_BODY) {
-            answer(exchange, beginning, answer);
+            answer(exchange, new String(beginning, StandardCharsets.UTF_8), answer);
             return;
         }
         arriving.acquire(size);
         try {
-            var whole = new SequenceInputStream(new ByteArrayInputStream(beginning), exchange.getRequestBody());
-            answerLarge(exchange, whole.readNBytes(size + 1), answer);
+            answerLarge(exchange, beginning, size, answer);
         } finally {
             arriving.release(size);
         }
@@ -241,21 +245,30 @@ public final class WebhookServer implements WebhookListener {
         }
     }
 
-    private void answerLarge(HttpExchange exchange, byte[] body, UnaryOperator<String> answer)
+    private void answerLarge(HttpExchange exchange, byte[] beginning, int size, UnaryOperator<String> answer)
             throws IOException, InterruptedException {
-        if (body.length > LARGEST_BODY) {
+        Optional<String> body = readRest(exchange.getRequestBody(), beginning, size);
+        if (body.isEmpty()) {
             refuseAsTooLarge(exchange);
             return;
         }
-        parsed.acquire(body.length);
+        int length = body.get().length();
+        parsed.acquire(length);
         try {
-            answer(exchange, body, answer);
+            answer(exchange, body.get(), answer);
         } finally {
-            parsed.release(body.length);
+            parsed.release(length);
         }
     }
 
-    private void answer(HttpExchange exchange, byte[] body, UnaryOperator<String> answer)
+    /** Returns empty for a body of more than that size. Its bytes have one array, which is free again while the text is parsed. */
+    private static Optional<String> readRest(InputStream in, byte[] beginning, int size) throws IOException {
+        byte[] bytes = Arrays.copyOf(beginning, Math.max(size, beginning.length));
+        int length = beginning.length + in.readNBytes(bytes, beginning.length, bytes.length - beginning.length);
+        return in.read() < 0 ? Optional.of(new String(bytes, 0, length, StandardCharsets.UTF_8)) : Optional.empty();
+    }
+
+    private void answer(HttpExchange exchange, String body, UnaryOperator<String> answer)
             throws IOException, InterruptedException {
         String text;
         calls.acquire();
@@ -263,7 +276,7 @@ public final class WebhookServer implements WebhookListener {
             if (!threads.limit(RequestThreads.LONGEST_REPLY)) {
                 return; // refused meanwhile
             }
-            text = answer.apply(new String(body, StandardCharsets.UTF_8));
+            text = answer.apply(body);
         } catch (IllegalArgumentException e) {
             reply(exchange, 400, "text/plain", e.getMessage() + "\n");
             return;

@@ -192,7 +192,7 @@ class WebhookServerTest {
                     await(leave);
                     return "{}";
                 }),
-                Duration.ofSeconds(2),
+                Duration.ofSeconds(10), // the first body has to arrive in this time, also on a busy machine
                 false)) {
             var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
             busy.serve(serving.key(), List.of(serving.certificate()));

@@ -43,6 +43,10 @@ final class KeepAlive {
 
     /** A request that got no reply in time is a reason for a check ahead of the interval. */
     void noteTimeout() {
+        checkSilenceIfWatching();
+    }
+
+    private void checkSilenceIfWatching() {
         if (isWatching()) {
             checkSilence.run();
         }
@@ -55,6 +59,10 @@ final class KeepAlive {
     synchronized void noteWatch(BooleanSupplier isOpen) {
         if (watches.isEmpty()) {
             later.accept(FIRST, this::check);
+        } else if (watches.removeIf(watch -> !watch.getAsBoolean())) {
+            // What has ended a watch may have closed the sentinel too. One that is younger than the watches would miss
+            // their silence.
+            later.accept(FIRST, this::checkSilenceIfWatching);
         }
         watches.add(isOpen);
     }

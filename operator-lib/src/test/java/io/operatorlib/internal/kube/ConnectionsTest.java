@@ -57,6 +57,20 @@ class ConnectionsTest {
     }
 
     @Test
+    void aWatchThatReplacesAnotherCausesACheckAheadOfTheInterval() {
+        var open = new AtomicBoolean(true);
+        keepAlive.noteWatch(open::get);
+        timers.clear();
+
+        open.set(false);
+        keepAlive.noteWatch(() -> true);
+        timers.remove().run();
+
+        assertThat(checks).hasValue(1);
+        assertThat(timers).isEmpty();
+    }
+
+    @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void theKernelEndsADeadConnectionAfterHalfAMinute() throws IOException {
         try (var socket = new InterruptibleSockets().createSocket()) {

@@ -53,6 +53,9 @@ public final class LeaseLoop {
     /** Enough for a healthy server to release the Lease. Otherwise the other candidates wait until it expires. */
     private static final Duration LAST_REQUEST = Duration.ofSeconds(2);
 
+    /** Nothing tells when a candidate that finds the Lease free becomes eligible. The retry period of a long Lease would be too late. */
+    private static final Duration ELIGIBLE_SOON = Duration.ofSeconds(3);
+
     /** Even a healthy server could not meet a shorter deadline. */
     private static final Duration LEAST = Duration.ofMillis(10);
 
@@ -174,7 +177,7 @@ public final class LeaseLoop {
         } else {
             Duration left = decision instanceof LeaseMachine.Rest rest
                     ? Duration.ofNanos(Math.max(0, rest.until() - scheduler.nanoTime()))
-                    : election.retry();
+                    : ELIGIBLE_SOON;
             Duration patience = watch.open() ? election.retry() : soon();
             restWatching(left.compareTo(patience) < 0 ? left : patience);
         }

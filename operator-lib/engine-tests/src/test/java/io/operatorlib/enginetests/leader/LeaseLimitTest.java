@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -40,6 +42,21 @@ class LeaseLimitTest {
         assertThat(readFailure(15, Ending.RESET))
                 .endsWith("the API server did not answer")
                 .isEqualTo(readFailure(60, Ending.CLIENT_TIMEOUT));
+    }
+
+    @Test
+    void aLongLeaseDoesNotDelayTheFirstLeader() {
+        try (var world = new World()) {
+            world.start(LatestRules.operator("greeter")
+                    .leaderElection(LeaderElection.lease("greeter").leaseDuration(Duration.ofMinutes(10)))
+                    .crd(Crd.hub(Kind.of("example.com", "v1", "Page", GreetingStatus.class, GreetingStatus.class)))
+                    .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(1)))));
+            world.greet("hello", "a");
+
+            world.sim.pass(Duration.ofSeconds(10));
+
+            assertThat(world.conditionObject("hello", "Reconciled")).isPresent();
+        }
     }
 
     private static String readFailure(int leaseSeconds, Ending ending) {

@@ -9,8 +9,10 @@ import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -27,24 +29,36 @@ public final class DeletedCrds {
 
     private static final Logger LOG = Loggers.get(DeletedCrds.class);
 
-    private final Set<String> registered = ConcurrentHashMap.newKeySet();
+    private final Set<String> registered = new ConcurrentSkipListSet<>();
+
+    /** When each CRD was first found missing. They are registered in turn, but those of one uninstallation return together. */
+    private final Map<String, Long> absentSince = new ConcurrentHashMap<>();
 
     void noteRegistered(Crd crd) {
+        absentSince.remove(crd.name());
         registered.add(crd.name());
     }
 
     /** If this process has registered the CRD before, waits until it exists, or has been absent for {@link #DELAY}. */
     void awaitReturn(Crd crd, KubeApi kube, Scheduler scheduler, Consumer<String> problem) throws InterruptedException {
         var client = new KubeClient(kube);
-        if (!registered.contains(crd.name()) || !isAbsent(client, crd)) {
+        if (!registered.contains(crd.name()) || !isAbsent(client, crd.name())) {
             return;
         }
         problem.accept(describe(crd));
         LOG.warn("a CRD was deleted and will be created again crd={} in={}", crd, DELAY);
-        long end = scheduler.nanoTime() + DELAY.toNanos();
-        do {
+        long now = scheduler.nanoTime();
+        long end = absentSince.computeIfAbsent(crd.name(), any -> now) + DELAY.toNanos();
+        while (scheduler.nanoTime() - end < 0 && absentSince.containsKey(crd.name())) {
             scheduler.sleep(INTERVAL);
-        } while (scheduler.nanoTime() - end < 0 && isAbsent(client, crd));
+            for (String name : registered) {
+                if (isAbsent(client, name)) {
+                    absentSince.putIfAbsent(name, scheduler.nanoTime());
+                } else {
+                    absentSince.remove(name);
+                }
+            }
+        }
     }
 
     /** The problem that the operator reports meanwhile. */
@@ -52,10 +66,9 @@ public final class DeletedCrds {
         return "the CRD " + crd.name() + " was deleted, and all objects of its kind with it: apply it again";
     }
 
-    private static boolean isAbsent(KubeClient client, Crd crd) {
+    private static boolean isAbsent(KubeClient client, String name) {
         try {
-            return client.find(CrdManifest.KIND, new ResourceKey("", crd.name()))
-                    .isEmpty();
+            return client.find(CrdManifest.KIND, new ResourceKey("", name)).isEmpty();
         } catch (ApiException | KubeApi.NoReplyException e) {
             return false; // the registration retries, and reports the problem
         }

@@ -201,6 +201,26 @@ class ChangedCrdTest {
     }
 
     @Test
+    void crdsThatAreDeletedTogetherReturnTogether() {
+        var notes = Kind.of("example.com", "v1", "Note", World.GreetingSpec.class, World.GreetingStatus.class);
+        String second = NAME.substring(0, NAME.lastIndexOf('/')) + "/notes.example.com";
+        try (var world = new World()) {
+            world.start(operator(CrdPolicy.APPLY).crd(Crd.hub(notes)).leaderElection(LeaderElection.lease("greeter")));
+            greet(world, "hello");
+            assertCounted(world, 2);
+
+            world.delete(NAME);
+            world.delete(second);
+            world.sim.pass(Duration.ofSeconds(29));
+            assertThat(world.find(second)).isEmpty();
+
+            world.sim.pass(Duration.ofSeconds(11));
+            assertThat(world.find(second)).isPresent();
+            assertThat(hasPages(world)).isTrue();
+        }
+    }
+
+    @Test
     void aLeaderGoesOnAtOnceWhenItsDeletedCrdIsAppliedAgain() {
         try (var world = new World()) {
             deleteCrdOfLeader(world, LatestRules.DEFAULTS);

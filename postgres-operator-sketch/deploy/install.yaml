@@ -231,6 +231,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: postgres-operator
+  annotations:
+    operatorlib.io/unready-addresses: on-demand
   namespace: postgres-operator
 spec:
   ports:

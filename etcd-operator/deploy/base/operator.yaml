@@ -287,6 +287,8 @@ apiVersion: v1
 kind: Service
 metadata:
   name: etcd-operator-webhook
+  annotations:
+    operatorlib.io/unready-addresses: on-demand
   namespace: etcd-operator
 spec:
   ports:

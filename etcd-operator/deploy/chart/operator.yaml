@@ -576,6 +576,8 @@ namespacedObjects:
   kind: Service
   metadata:
     name: etcd-operator-webhook
+    annotations:
+      operatorlib.io/unready-addresses: on-demand
   spec:
     ports:
     - name: webhook

@@ -225,7 +225,12 @@ final class HelmChartIT {
     /** The correction since 0.5.0, as in {@code tools/compatibility/corrections.txt}. */
     private static void drainWebhook(JsonObject object) {
         if (Json.text(object, "kind").equals("Service")) {
-            Json.object(object, "spec").remove("publishNotReadyAddresses");
+            if (Json.object(object, "spec").remove("publishNotReadyAddresses") != null) {
+                JsonObject metadata = Json.object(object, "metadata");
+                JsonObject annotations = Json.object(metadata, "annotations");
+                annotations.addProperty("operatorlib.io/unready-addresses", "on-demand");
+                metadata.add("annotations", annotations);
+            }
         } else if (Json.text(object, "kind").equals("Deployment")) {
             JsonObject pod = Json.object(object, "spec", "template", "spec");
             pod.addProperty("terminationGracePeriodSeconds", 35);

@@ -9,6 +9,7 @@ import io.operatorlib.internal.pods.TemplateMerge;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.AdmissionService;
+import io.operatorlib.internal.webhook.UnreadyAddresses;
 import io.operatorlib.internal.yaml.YamlReader;
 import java.util.List;
 import java.util.stream.Stream;
@@ -254,12 +255,15 @@ final class InstallObjects {
     private JsonObject service(String name, boolean converts) {
         JsonObject spec = tree("ports: [{name: webhook, port: 443, targetPort: webhook}]");
         spec.add("selector", entry(operator.shard().isEmpty() ? "app" : ALL_SHARDS, operator.name()));
-        if (converts && !operator.rules().drainsWebhooks()) {
-            // a replica is ready only after the API server has had an object converted; later rules leave this to
-            // UnreadyAddresses
+        JsonObject service = object("v1", "Service", name);
+        // a replica is ready only after the API server has had an object converted
+        if (converts && operator.rules().drainsWebhooks()) {
+            Json.object(service, "metadata")
+                    .add("annotations", entry(UnreadyAddresses.ANNOTATION, UnreadyAddresses.ON_DEMAND));
+        } else if (converts) {
             spec.addProperty("publishNotReadyAddresses", true);
         }
-        return Json.with(object("v1", "Service", name), "spec", spec);
+        return Json.with(service, "spec", spec);
     }
 
     private JsonObject selector() {

@@ -29,14 +29,21 @@ import org.slf4j.Logger;
  *   <li>If somebody else has set the field, it is left as it is.
  *   <li>It is set if no staying pod is ready.
  *   <li>It is set if this replica has not been ready for {@link #PATIENCE}: it may need a conversion that the ready pods get wrong.
- *   <li>It is removed when all staying pods are ready.
+ *   <li>It is removed when all staying pods are ready, if the Service has the {@link #ANNOTATION}. A rollback to a release that needs the
+ *       field removes that annotation. A tool without server-side apply takes no share in a field that it finds set, so the last replicas of
+ *       the later release could not tell otherwise that it has to stay.
  * </ol>
  *
  * <p><b>Limits.</b> When the last ready pod goes, conversions fail for up to {@link #INTERVAL} although a pod that is not ready could answer.
- * A tool without server-side apply takes no share in the field if it finds it set, so a rollback by that tool at such a moment can end without it.
  */
 public final class UnreadyAddresses {
     public static final KindRef SERVICES = new KindRef("", "v1", "Service", "services", true);
+
+    /** A generated manifest has it in place of the field. */
+    public static final String ANNOTATION = "operatorlib.io/unready-addresses";
+
+    /** The value of that annotation. */
+    public static final String ON_DEMAND = "on-demand";
 
     /** The same as for the other repairs of the webhook. */
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -132,7 +139,10 @@ public final class UnreadyAddresses {
         if (!published && needed) {
             apply(service, Json.with(new JsonObject(), FIELD, new JsonPrimitive(true)));
             LOG.info("the webhook's Service now includes pods that are not ready service={}", key);
-        } else if (published && !needed && !staying.contains(false)) {
+        } else if (published
+                && !needed
+                && !staying.contains(false)
+                && Json.text(service, "metadata", "annotations", ANNOTATION).equals(ON_DEMAND)) {
             apply(service, new JsonObject());
             LOG.info("the webhook's Service now includes only ready pods service={}", key);
         }

@@ -30,7 +30,10 @@ class UnreadyAddressesTest {
 
     @BeforeEach
     void install() {
-        world.post(SERVICES, "{'metadata':{'name':'web'},'spec':{'selector':{'app':'web'},'ports':[{'port':443}]}}");
+        world.post(
+                SERVICES,
+                "{'metadata':{'name':'web','annotations':{'operatorlib.io/unready-addresses':'on-demand'}},"
+                        + "'spec':{'selector':{'app':'web'},'ports':[{'port':443}]}}");
         world.post(
                 SLICES,
                 "{'metadata':{'name':'web','labels':{'kubernetes.io/service-name':'web'}},'addressType':'IPv4',"
@@ -110,6 +113,19 @@ class UnreadyAddressesTest {
         world.patch(SLICES + "/web", "{'ports':null}");
         startReplica();
         assertThat(publishesAfter(1)).isTrue();
+    }
+
+    @Test
+    void theFieldStaysAfterARollbackHasRemovedTheAnnotation() {
+        setPods(READY, STARTING);
+        startReplica();
+        assertThat(publishesAfter(70)).isTrue();
+
+        world.patch(SERVICES + "/web", "{'metadata':{'annotations':null}}");
+        ready.set(true);
+        setPods(READY);
+
+        assertThat(publishesAfter(600)).isTrue();
     }
 
     @Test

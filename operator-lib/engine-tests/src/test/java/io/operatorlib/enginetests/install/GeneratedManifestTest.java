@@ -165,7 +165,9 @@ class GeneratedManifestTest {
 
     @Test
     void anOperatorThatConvertsMayOpenItsServiceToReplicasThatAreNotReady() {
-        assertThat(FULL.installManifest()).doesNotContain("publishNotReadyAddresses");
+        assertThat(FULL.installManifest())
+                .contains("operatorlib.io/unready-addresses: on-demand")
+                .doesNotContain("publishNotReadyAddresses");
         assertThat(grants(FULL.installManifest())).contains("patch services in web");
         assertThat(grants(FULL.webhookServer(ConversionServer.behindService("web"))
                         .installManifest()))

@@ -25,12 +25,15 @@ import testsupport.Slow;
 
 /**
  * A real PostgreSQL stops answering, and later goes on. The example allows ten calls a second, so 300 resources take a quarter of an hour:
- * {@code -Doperatorlib.frozen.resources=300 -Doperatorlib.frozen.seconds=180 -Doperatorlib.tests.deadlineSeconds=0}.
+ * {@code -Doperatorlib.frozen.resources=300 -Doperatorlib.tests.deadlineSeconds=0}.
  */
 @Slow
 class FrozenServerIT {
     private static final int RESOURCES = Integer.getInteger("operatorlib.frozen.resources", 20);
-    private static final Duration FREEZE = Duration.ofSeconds(Integer.getInteger("operatorlib.frozen.seconds", 75));
+
+    /** The server counts as down after two minutes at most: one until the next listings, and one until their deadline. */
+    private static final Duration FREEZE = Duration.ofMinutes(3);
+
     private static final Duration PATIENCE = Duration.ofMinutes(3).plusSeconds(3L * RESOURCES);
     private static final Duration SAMPLE = Duration.ofMillis(100);
 

@@ -81,6 +81,9 @@ public final class WebhookServer implements WebhookListener {
     /** An API server that has sent nothing for this long is unlikely to do so just as its idle connections are closed. */
     private static final Duration QUIET = Duration.ofSeconds(1);
 
+    /** After a burst, an API server has dozens of connections to a pod, and each one ends only with its next reply. */
+    private static final Duration LONGEST_WAIT_FOR_QUIET = Duration.ofSeconds(6);
+
     private final HttpsServer server;
     private final RequestThreads threads;
     private final Duration longestWait;
@@ -313,7 +316,7 @@ public final class WebhookServer implements WebhookListener {
         try {
             // HttpsServer.stop can wait too, but on JDK 17 an idle server then waits for all of that time
             if (awaitsQuiet) {
-                requests.awaitNone(QUIET, LONGEST_DRAIN);
+                requests.awaitNone(QUIET, LONGEST_WAIT_FOR_QUIET);
             }
             requests.awaitNone(Duration.ZERO, LONGEST_DRAIN);
         } catch (InterruptedException e) {

@@ -50,6 +50,9 @@ class EtcdSimulationTest {
             "delete poddisruptionbudgets.policy",
             "delete services",
             "get leases.coordination.k8s.io etcd-operator",
+            // the Service of the conversion webhook, which these scenarios do not serve
+            "get services etcd-operator-webhook",
+            "patch services etcd-operator-webhook",
             "patch events",
             // for a rollback: earlier releases write Events only there
             "create events.events.k8s.io",

@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.HashRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
@@ -150,6 +151,13 @@ public final class EtcdServer implements AutoCloseable {
                                             .setValue(ByteString.copyFromUtf8("value" + random.nextInt()))));
         });
         return keys().txn(change.build()).getHeader().getRevision();
+    }
+
+    /** Writes the applied changes to the database file. etcd does that before it hashes the file, and otherwise by a timer. */
+    public void commit() {
+        MaintenanceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .hash(HashRequest.getDefaultInstance());
     }
 
     /** Compacts, and waits until the old revisions are deleted if physical. */

@@ -35,6 +35,7 @@ final class MajoritySnapshotIT {
                 "--initial-cluster-token=three",
                 "--unsafe-no-fsync=false",
                 "--election-timeout=2000",
+                "--backend-batch-interval=1m", // so that no test depends on the timer that writes the database
                 "--initial-cluster="
                         + hosts.stream()
                                 .map(any -> any + "=http://" + any + ":2380")
@@ -81,13 +82,11 @@ final class MajoritySnapshotIT {
 
     @Test
     void theSnapshotIsNotThatOfACorruptMember() throws IOException {
-        for (int i = 0; i < 3; i++) {
-            save(i); // makes each member write its database
-        }
+        members.get(0).commit();
         members.get(0).close();
         var database = folder.resolve(hosts.get(0)).resolve("member/snap/db");
         String bytes = Files.readString(database, StandardCharsets.ISO_8859_1);
-        assertThat(bytes.contains(VALUE)).isTrue();
+        assertThat(bytes.contains(VALUE)).as("the database has the value").isTrue();
         Files.writeString(database, bytes.replace(VALUE, VALUE.replace('w', 'W')), StandardCharsets.ISO_8859_1);
         members.set(0, launch(hosts.get(0)));
         assertThat(members.get(0).get("key").getKvs(0).getValue().toStringUtf8())

@@ -132,9 +132,14 @@ public final class Kernel {
         disturbed();
     }
 
-    /** Counts a caught exception as escaped if it reveals a bug. An {@code Error} of an action always does, whatever its cause. */
+    /**
+     * Counts a caught exception as escaped if it reveals a bug. An {@code Error} of an action ends the run, because it may be the failed
+     * assertion of a test.
+     */
     void judge(String where, Throwable thrown) {
-        if (BugExceptions.isOne(thrown) || (thrown instanceof Error && where.startsWith(FailureCauses.PERFORM))) {
+        if (thrown instanceof Error && where.startsWith(FailureCauses.PERFORM)) {
+            checks.fail(Invariants.NO_UNCAUGHT_EXCEPTION, "uncaught exception in " + where + ": " + thrown, thrown);
+        } else if (BugExceptions.isOne(thrown)) {
             escaped.add(where + " threw " + thrown + BugExceptions.place(thrown));
             changed();
         }

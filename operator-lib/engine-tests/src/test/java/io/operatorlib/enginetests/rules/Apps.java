@@ -45,6 +45,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** A simulated cluster with an operator for the kind App. Pods with the image {@code broken} fail, and so does the call {@code fail}. */
 final class Apps implements AutoCloseable {
@@ -62,6 +63,7 @@ final class Apps implements AutoCloseable {
     final List<String> calls = new ArrayList<>();
     final Set<String> brokenImages = new HashSet<>(Set.of("broken"));
     final SimCluster cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+    UnaryOperator<OperatorEnvironment> surroundings = environment -> environment;
     private final List<OperatorEnvironment> environments = new ArrayList<>();
     private final List<Operator> releases = new ArrayList<>();
     private final List<RunningOperator> processes = new ArrayList<>();
@@ -107,7 +109,7 @@ final class Apps implements AutoCloseable {
         releases.add(operator.options(options));
         if (releases.size() == 1) {
             cluster.operator(ports -> {
-                environments.add(ports.environment());
+                environments.add(surroundings.apply(ports.environment()));
                 processes.add(Iterables.getLast(releases).start(Iterables.getLast(environments)));
             });
         } else {

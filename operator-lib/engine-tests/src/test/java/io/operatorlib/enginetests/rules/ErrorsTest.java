@@ -1,13 +1,19 @@
 package io.operatorlib.enginetests.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import io.operatorlib.Condition;
 import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
+import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.SimulationFailure;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -59,14 +65,29 @@ class ErrorsTest {
         fails = true;
     }
 
-    private void assertThatStepFails(Error error) {
+    /** A simulation ends when it hears of an {@code Error} in an action. A real scheduler lets the operator go on. */
+    private static OperatorEnvironment ignoreCaughtErrors(OperatorEnvironment environment) {
+        Scheduler simulated = environment.scheduler();
+        return OperatorEnvironment.of(
+                environment.kubeApi(), Reflection.newProxy(Scheduler.class, (proxy, method, arguments) -> {
+                    try {
+                        return method.getName().equals("caught") ? null : method.invoke(simulated, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+
+    private void assertThatStepFails(Defaults defaults, Error error) {
+        apps.surroundings = ErrorsTest::ignoreCaughtErrors;
+        start(defaults, error);
+
         apps.declare("a", "two");
 
         assertThat(apps.reconciled("a"))
                 .startsWith("False " + error.getClass().getSimpleName())
                 .contains("Perform Register", TEXT);
         assertThat(apps.condition("a", "Ready")).doesNotStartWith("True");
-        assertThat(apps.sim.escaped()).isNotEmpty().allMatch(line -> line.contains(error.toString()));
 
         fails = false;
         apps.settle();
@@ -75,19 +96,25 @@ class ErrorsTest {
 
     @ParameterizedTest
     @MethodSource("errors")
-    void anErrorInAnActionFailsItsStepAndTheSimulationSeesIt(Error error) {
+    void anErrorInAnActionEndsASimulation(Error error) {
         start(LatestRules.DEFAULTS, error);
 
-        assertThatStepFails(error);
+        assertThatThrownBy(() -> apps.declare("a", "two"))
+                .isInstanceOf(SimulationFailure.class)
+                .hasMessageContaining("Perform Register")
+                .hasCause(error);
+    }
+
+    @ParameterizedTest
+    @MethodSource("errors")
+    void anErrorInAnActionFailsItsStep(Error error) {
+        assertThatStepFails(LatestRules.DEFAULTS, error);
     }
 
     @ParameterizedTest
     @EnumSource
     void thatHoldsUnderAllRules(Defaults defaults) {
-        var error = new NoClassDefFoundError(TEXT);
-        start(defaults, error);
-
-        assertThatStepFails(error);
+        assertThatStepFails(defaults, new NoClassDefFoundError(TEXT));
     }
 
     @ParameterizedTest

@@ -26,7 +26,8 @@ public final class ShareOperator {
 
     static final Kind<ShareSpec, ShareStatus> SHARE =
             Kind.of("example.com", "v1", "Share", ShareSpec.class, ShareStatus.class);
-    static final ExternalKind<Folder> FOLDER = ExternalKind.of("folder", Folder.class);
+    static final ExternalKind<Folder> FOLDER =
+            ExternalKind.of("folder", Folder.class).holdsData();
 
     private ShareOperator() {}
 
@@ -41,6 +42,7 @@ public final class ShareOperator {
     public static void main(String[] args) {
         var server = ExternalSystem.of(SHARE, "example.com/files", ShareOperator::prefix)
                 .kind(FOLDER, new FileServer(Path.of("target/server")))
+                .keptIf(share -> true) // a deleted Share leaves its folders on the server
                 .listingDelay(Duration.ofMillis(200)) // a network file system may show a change late
                 .interval(Duration.ofSeconds(2));
         Operator.named("share-operator")

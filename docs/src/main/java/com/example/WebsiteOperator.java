@@ -29,8 +29,8 @@ public final class WebsiteOperator {
     /** The desired state, which users write. */
     record WebsiteSpec(@MinLength(1) String title, String page) {}
 
-    /** The observed state, which the operator reports. */
-    record WebsiteStatus(boolean ready) {}
+    /** Facts that the operator reports, beside its conditions. */
+    record WebsiteStatus(String configMap) {}
 
     static final Kind<WebsiteSpec, WebsiteStatus> KIND =
             Kind.of("example.com", "v1", "Website", WebsiteSpec.class, WebsiteStatus.class);
@@ -47,7 +47,7 @@ public final class WebsiteOperator {
         var labels = Map.of("website", seen.meta().name());
         var deployment = Resources.deployment(seen.childMeta("web"), labels, 1, pod(page));
         var server = Rollout.of(seen, deployment).autoscaled();
-        return Plan.of(new WebsiteStatus(server.complete()))
+        return Plan.of(new WebsiteStatus(page.getMetadata().getName()))
                 .apply(page)
                 .apply(server)
                 .apply(Resources.service(seen.ownedMeta(seen.meta().name()), labels, Map.of("http", PORT)))

@@ -37,7 +37,8 @@ class ClientOutageTest {
     record Note(String text) {}
 
     private static final Kind<Spec, Status> BOARD = Kind.of("example.com", "v1", "Board", Spec.class, Status.class);
-    private static final ExternalKind<Note> NOTE = ExternalKind.of("note", Note.class);
+    private static final ExternalKind<Note> NOTE =
+            ExternalKind.of("note", Note.class).holdsNoData();
 
     /** In production, HTTP requests. Each throws an {@link UncheckedIOException} if it gets no reply. */
     interface Transport {

@@ -35,10 +35,12 @@ class FailedJobTest {
 
     private static final Kind<ShopSpec, ShopStatus> SHOP =
             Kind.of("example.com", "v1", "Shop", ShopSpec.class, ShopStatus.class);
+    private static final Operator OPERATOR =
+            Operator.named("shops").defaults(Defaults.V0_6).crd(Crd.hub(SHOP));
 
     // region failed-job-test
     private static Observed.Builder<ShopSpec, ShopStatus> shop(String image) {
-        return Observed.of(SHOP, "default", "books", new ShopSpec(image)).defaults(Defaults.V0_6);
+        return Observed.by(OPERATOR, SHOP, "default", "books", new ShopSpec(image));
     }
 
     private static V1Job createFailedJob(String image) {
@@ -68,12 +70,7 @@ class FailedJobTest {
             return reconcile(seen);
         });
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(
-                    sim,
-                    any -> Operator.named("shops")
-                            .defaults(Defaults.V0_6)
-                            .crd(Crd.hub(SHOP))
-                            .controller(controller));
+            var cluster = SimCluster.running(sim, any -> OPERATOR.controller(controller));
             SimulatedWorkloads.addTo(cluster, pod -> pod.toString().contains("typo"));
             cluster.create(SHOP, "books", new ShopSpec("typo:1"));
             sim.pass(Duration.ofMinutes(2));

@@ -39,7 +39,7 @@ class PlantedBugTest {
     static Plan<WebsiteStatus> reconcileInHaste(Observed<WebsiteSpec, WebsiteStatus> seen) {
         boolean right = seen.owned(V1ConfigMap.class).stream()
                 .anyMatch(page -> page.getData().toString().contains(seen.spec().title()));
-        return right ? Plan.of(new WebsiteStatus(true)) : WebsiteOperator.reconcile(seen);
+        return right ? Plan.withoutStatus() : WebsiteOperator.reconcile(seen);
     }
     // endregion
 

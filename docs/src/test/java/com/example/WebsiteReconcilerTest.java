@@ -7,7 +7,6 @@ import com.example.WebsiteOperator.WebsiteSpec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.testing.PlannedSteps;
 import org.junit.jupiter.api.Test;
@@ -15,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class WebsiteReconcilerTest {
     @Test
     void aNewWebsiteGetsAPageAWebServerAndAService() {
-        var seen = Observed.of(WebsiteOperator.KIND, "default", "hello", new WebsiteSpec("Hello", "It works."))
-                .defaults(Defaults.V0_6)
+        var spec = new WebsiteSpec("Hello", "It works.");
+        var seen = Observed.by(WebsiteOperator.operator(), WebsiteOperator.KIND, "default", "hello", spec)
                 .build();
 
         var plan = WebsiteOperator.reconcile(seen);

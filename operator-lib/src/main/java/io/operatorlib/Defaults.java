@@ -57,6 +57,9 @@ public enum Defaults {
      *   <li>Calls that ignore their interrupt make the operator unhealthy only after five minutes.
      *   <li>A rolling upgrade or a drain fails no call of a webhook. The generated pod sleeps before it stops, and the Service of
      *       conversions leads to pods that are not ready only while a replica needs that to start.
+     *   <li>Admission webhooks apply from the installation on, unless you call {@link Installation#withOpenAdmission}.
+     *   <li>Each external kind must say whether it {@linkplain io.operatorlib.external.ExternalKind#holdsData holds data}, and a system with data
+     *       whether a deleted resource {@linkplain io.operatorlib.external.ExternalSystem#keptIf keeps its objects}.
      *   <li>A deleted CRD is created again after 30 seconds also under a leader election, and not at once.
      * </ul>
      */

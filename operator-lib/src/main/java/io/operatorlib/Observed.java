@@ -1,19 +1,25 @@
 package io.operatorlib;
 
 import com.google.common.collect.Maps;
+import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.systems.Listing;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.pods.Inspection;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.SchemaDefaults;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * those of a former leader: a child that your last plan has created is there. A change by another client may be
  * missing, and then causes another reconcile.
  *
- * <p>In a unit test, build an observation with {@link #of(Kind, String, String, Object)}.
+ * <p>In a unit test, build an observation with {@link #by(Operator, Kind, String, String, Object)}.
  */
 public final class Observed<S, T> {
     private static final String NOT_POLLED = "not polled yet";
@@ -79,24 +85,48 @@ public final class Observed<S, T> {
     }
 
     /**
+     * Begins what an operator would observe of a resource that was just created, for tests of reconcilers. The observation has the
+     * operator's {@link Defaults}, and the spec has the {@linkplain io.operatorlib.crd.Default default values} of the operator's CRD. Admission
+     * webhooks are not called.
+     *
+     * <p>What the test does not add is missing: there are no other objects, and the state of external systems is not known yet.
+     *
+     * <pre>{@code
+     * var seen = Observed.by(SiteOperator.operator(), SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
+     *         .watched(V1ConfigMap.class, List.of(pages))
+     *         .build();
+     * }</pre>
+     */
+    public static <S, T> Builder<S, T> by(Operator operator, Kind<S, T> kind, String namespace, String name, S spec) {
+        return of(kind, namespace, name, addDefaultValues(operator, kind, spec))
+                .defaults(operator.parts.rules().selected());
+    }
+
+    /** The spec itself if the operator has no CRD with a default value for it. */
+    @SuppressWarnings("unchecked") // it is decoded into the type of the spec
+    private static <S> S addDefaultValues(Operator operator, Kind<S, ?> kind, S spec) {
+        for (Crd crd : operator.parts.crds()) {
+            if (crd.name().equals(kind.plural() + "." + kind.group())
+                    && Codec.SHARED.encode(spec) instanceof JsonObject given) {
+                JsonObject schema = new CrdManifest(Json.parse(crd.json())).schema(kind.version());
+                JsonObject filled = SchemaDefaults.fillIn(Json.object(schema, "properties", "spec"), given);
+                return filled.equals(given) ? spec : (S) Codec.SHARED.decode(kind.spec(), filled, "spec");
+            }
+        }
+        return spec;
+    }
+
+    /**
      * Begins an observation of a resource with your own metadata or status. Add every kind and external state that the
-     * reconciler reads, even if it is empty: reading anything else throws an exception.
+     * reconciler reads, even if it is empty: reading anything else throws an exception. Also {@linkplain Builder#defaults select the rules}.
      */
     public static <S, T> Builder<S, T> of(Kind<S, T> kind, Resource<S, T> resource) {
         return new Builder<>(kind, resource, false);
     }
 
     /**
-     * Builds an observation of a resource that was just created, for tests of reconcilers. What the test does not add is
-     * missing: there are no other objects, and the state of external systems is not known yet. Select the same
+     * Like {@link #by}, for a test that has no operator. The spec stays as it is, so a field with a default value can be null. Select the same
      * {@linkplain Builder#defaults rules} as in your operator.
-     *
-     * <pre>{@code
-     * var seen = Observed.of(SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
-     *         .defaults(Defaults.V0_6)
-     *         .watched(V1ConfigMap.class, List.of(pages))
-     *         .build();
-     * }</pre>
      */
     public static <S, T> Builder<S, T> of(Kind<S, T> kind, String namespace, String name, S spec) {
         var meta = new Meta(
@@ -553,7 +583,7 @@ public final class Observed<S, T> {
 
         /**
          * Selects the rules. Pass the same constant as to {@link Operator#defaults}, or a {@link Rollout} can plan other steps in
-         * your test than in production. Without this call you get {@link Defaults#V0_2}, as an operator does.
+         * your test than in production. Without this call, {@code Observed.of} gives you {@link Defaults#V0_2}, as an operator does.
          */
         public Builder<S, T> defaults(Defaults rules) {
             this.rules = Rules.of(rules);

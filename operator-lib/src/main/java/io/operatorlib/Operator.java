@@ -69,13 +69,13 @@ public final class Operator {
     /**
      * Selects the rules by which plans are carried out, so that an upgrade of the library cannot change them. In a new
      * operator, pass the latest {@link Defaults}. Without this call you get {@link Defaults#V0_2}, which has no
-     * {@link Plan#applyAndWait}, for example.
+     * {@link Plan#applyAndWait}, for example, and the operator logs a warning when it starts.
      *
      * @throws IllegalArgumentException if a controller lacks something that these rules need. The message says what to add
      */
     public Operator defaults(Defaults defaults) {
         DeclarationChecks.check(parts.controllers(), Rules.of(defaults));
-        return new Operator(parts.withRules(Rules.of(defaults)));
+        return new Operator(parts.withDefaults(defaults));
     }
 
     /** Adds a CRD, which is registered at startup, before any controller starts. */

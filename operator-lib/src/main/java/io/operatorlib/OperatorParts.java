@@ -57,9 +57,11 @@ abstract class OperatorParts {
     @Value.Parameter
     abstract String name();
 
-    @Value.Default
+    /** Empty if the program has not called {@link Operator#defaults}. */
+    abstract Optional<Defaults> defaults();
+
     Rules rules() {
-        return Rules.of(Rules.UNSELECTED);
+        return Rules.of(defaults().orElse(Rules.UNSELECTED));
     }
 
     abstract List<Crd> addedCrds();
@@ -318,9 +320,7 @@ abstract class OperatorParts {
             @Nullable LeaderElection by,
             OperatorEnvironment environment,
             CrdRegistration.Preparation preparation) {
-        rules().findOverride()
-                .ifPresent(problem -> Loggers.get(Operator.class)
-                        .warn("the rules are overridden operator={} problem=\"{}\"", name(), problem));
+        warnOfRules();
         metrics().forEach(binder -> binder.bindTo(environment.meterRegistry()));
         var deleted = new DeletedCrds();
         Supplier<Engine> engines = () -> new Engine(
@@ -336,6 +336,22 @@ abstract class OperatorParts {
         LeaderElection own = shard == null ? by : shard.election();
         return new ElectedEngine(
                 leaseDuration().map(own::leaseDuration).orElse(own), settings.scope(), engines, environment);
+    }
+
+    private void warnOfRules() {
+        var log = Loggers.get(Operator.class);
+        if (defaults().isEmpty()) {
+            log.warn(
+                    "no Defaults are selected, so the rules of release 0.2 apply operator={} advice=\"add .defaults(Defaults.{}) after"
+                            + " Operator.named(...), or set operatorlib.defaults={} in Spring Boot. If the operator is in use already, read the manual's"
+                            + " upgrade page first, or select {} to keep its rules\"",
+                    name(),
+                    Rules.LATEST,
+                    Rules.LATEST,
+                    Rules.UNSELECTED);
+        }
+        rules().findOverride()
+                .ifPresent(problem -> log.warn("the rules are overridden operator={} problem=\"{}\"", name(), problem));
     }
 
     CrdRegistration registration(CrdRegistration.Preparation preparation, DeletedCrds deleted) {

@@ -47,10 +47,12 @@ final class DatabaseOperator {
     /** The server chooses the OID. */
     record Catalog(String owner, boolean open, long oid) {}
 
-    static final ExternalKind<Role> ROLE = ExternalKind.of("role", Role.class).continuesAfterRefusedDeletion();
+    static final ExternalKind<Role> ROLE =
+            ExternalKind.of("role", Role.class).holdsNoData().continuesAfterRefusedDeletion();
     static final ExternalKind<Catalog> CATALOG = ExternalKind.of("database", Catalog.class)
             .comparing(each -> List.of(each.owner(), each.open()))
-            .holdsData();
+            .holdsData()
+            .identifiedBy(Catalog::oid);
     // endregion
 
     static final Kind<DatabaseSpec, DatabaseStatus> DATABASE =

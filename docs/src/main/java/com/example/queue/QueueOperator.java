@@ -59,8 +59,7 @@ final class QueueOperator {
     // region serve
     static Operator withAdmission(Operator operator) {
         return operator.webhookServer(ConversionServer.behindService("queue-operator"))
-                .admission(ADMISSION)
-                .installation(operator.installation().withClosedAdmission());
+                .admission(ADMISSION);
     }
     // endregion
 

@@ -65,8 +65,9 @@ final class RemoteSiteOperator {
     record Web(String image, int replicas, int ready) {}
 
     static final ExternalKind<Page> PAGE =
-            ExternalKind.of("ConfigMap", Page.class).comparing(Page::text);
+            ExternalKind.of("ConfigMap", Page.class).holdsNoData().comparing(Page::text);
     static final ExternalKind<Web> WEB = ExternalKind.of("Deployment", Web.class)
+            .holdsNoData()
             .comparedBy((found, wanted) -> Comparison.asWanted()
                     .updateIf(!found.image().equals(wanted.image()), "image")
                     .updateIf(found.replicas() != wanted.replicas(), "number of replicas")

@@ -10,7 +10,6 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Defaults;
-import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.Selection;
 import io.operatorlib.admission.AdmissionRequest;
@@ -83,8 +82,7 @@ public final class SidecarOperator {
                 .defaults(Defaults.V0_6)
                 .leaderElection(LeaderElection.lease("sidecar-operator"))
                 .webhookServer(ConversionServer.behindService("sidecar-operator"))
-                .admission(WEBHOOK)
-                .installation(Installation.defaults().withClosedAdmission());
+                .admission(WEBHOOK);
     }
 
     public static void main(String[] args) {

@@ -3,7 +3,6 @@ package com.example.stream;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
-import io.operatorlib.Installation;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.PartialPodTemplate;
@@ -83,8 +82,7 @@ final class StreamOperator {
                 .controller(Controller.of(STREAM)
                         .reconcile(seen -> Plan.of(new StreamStatus(seen.spec().shards()))))
                 .webhookServer(SERVER)
-                .admission(webhook)
-                .installation(Installation.defaults().withClosedAdmission());
+                .admission(webhook);
     }
 
     // region olm

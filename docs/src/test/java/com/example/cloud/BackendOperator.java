@@ -38,7 +38,7 @@ final class BackendOperator {
             .comparedBy(BackendOperator::compareQueues)
             .holdsData();
     static final ExternalKind<Cache> CACHE =
-            ExternalKind.of("cache", Cache.class).comparedBy(BackendOperator::compareCaches);
+            ExternalKind.of("cache", Cache.class).holdsNoData().comparedBy(BackendOperator::compareCaches);
 
     private BackendOperator() {}
 
@@ -72,6 +72,7 @@ final class BackendOperator {
         var aws = ExternalSystem.of(BACKEND, "example.com/aws", meta -> cluster + "/backends/" + meta.key())
                 .kind(QUEUE, new SqsQueues(sqs))
                 .kind(CACHE, new DaxCaches(dax))
+                .keptIf(backend -> false)
                 .interval(interval)
                 .listingDelay(listingDelay);
         return Operator.named("backend-operator")

@@ -11,10 +11,10 @@ import com.example.database.DatabaseOperator.DatabaseStatus;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
+import io.operatorlib.testing.InMemoryObjects;
 import io.operatorlib.testing.PlannedSteps;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -51,9 +51,8 @@ class DatabaseOperatorTest {
     private static Observed.Builder<DatabaseSpec, DatabaseStatus> shop() {
         var login =
                 new V1Secret().metadata(new V1ObjectMeta().name("shop-login").uid("1"));
-        return Observed.of(DATABASE, "default", "shop", SPEC)
-                .defaults(Defaults.V0_6)
-                .owned(V1Secret.class, List.of(login));
+        var operator = DatabaseOperator.operator("test", new InMemoryObjects<>(), new InMemoryObjects<>());
+        return Observed.by(operator, DATABASE, "default", "shop", SPEC).owned(V1Secret.class, List.of(login));
     }
 
     @Test

@@ -304,8 +304,9 @@ class NativeImageNightly {
             await(() ->
                     assertThat(server.resolve("local_default_team_docs/NOTE")).hasContent(note));
         }
+        node.apply(resource("Share", "team", "folders: [], note: second"));
+        await(() -> assertThat(server).isEmptyDirectory());
         node.kubectl("delete --timeout=60s share/team");
-        assertThat(server).isEmptyDirectory();
     }
 
     @Test

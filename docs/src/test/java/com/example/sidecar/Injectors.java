@@ -16,6 +16,7 @@ import io.operatorlib.internal.json.Json;
 /** The sidecar's webhook beside one that the API server calls later, on any API server. */
 record Injectors(PodUser user) {
     /** Adds a container, and a mount to the container {@code web}. */
+    @SuppressWarnings("deprecation") // keeps the released call tested
     static final AdmissionWebhook<V1Pod> MESH = AdmissionWebhook.of(
                     Selection.of(V1Pod.class).withLabel("mesh"))
             .merges(request -> new V1Pod()

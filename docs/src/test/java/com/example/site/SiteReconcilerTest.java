@@ -9,10 +9,11 @@ import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.testing.PlannedSteps;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,10 +22,12 @@ class SiteReconcilerTest {
     private static final String HOST = "www.example.com";
     private static final String ADDRESS = "hello.default.svc.cluster.local";
 
+    /** It is never started, so nothing calls its DNS client. */
+    private static final Operator OPERATOR = SiteOperator.operator(new HttpDns(URI.create("http://dns.invalid")));
+
     /** A new Site whose ConfigMap exists. */
     private static Observed.Builder<SiteSpec, SiteStatus> site() {
-        return Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", HOST, 2))
-                .defaults(Defaults.V0_6)
+        return Observed.by(OPERATOR, SiteOperator.SITE, "default", "hello", new SiteSpec("pages", HOST, 2))
                 .watched(V1ConfigMap.class, List.of(new V1ConfigMap().data(Map.of("index.html", "Hello"))));
     }
 

@@ -14,7 +14,7 @@ import java.util.function.Function;
 public final class AdmissionInternals {
     private AdmissionInternals() {}
 
-    /** The function given to {@link AdmissionWebhook#merges}. */
+    /** The function given to {@code AdmissionWebhook.merges}. */
     public static <S> Optional<Function<AdmissionRequest<S>, S>> mergerOf(AdmissionWebhook<S> webhook) {
         return Optional.ofNullable(webhook.settings().merger());
     }

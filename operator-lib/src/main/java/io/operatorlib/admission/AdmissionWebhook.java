@@ -126,15 +126,16 @@ public final class AdmissionWebhook<S> {
     }
 
     /**
-     * Like {@link #edits}, which new webhooks should use: a merge cannot remove or reorder anything, and overwrites a user's volume that has the
-     * name of yours. The function returns an object with only the fields to add or to overwrite.
+     * Sets a function whose result is merged into a new object of a built-in kind. The function returns an object with only the fields to add or to overwrite.
      * All other fields stay, also those that client-java does not know. The function is not called for updates.
      *
      * <p>Items of a list, such as containers, variables and mounts, are merged into the item with the same key, or else appended. So
      * merging the same result again changes nothing. A list of plain values, such as {@code args}, is replaced; finalizers are added.
      *
      * @throws IllegalStateException if there is such a function already, or one for {@link #edits}, or the kind is a custom one
+     * @deprecated use {@link #edits}. A merge cannot remove or reorder anything, and overwrites a user's volume that has the name of yours
      */
+    @Deprecated(since = "0.6.0")
     public AdmissionWebhook<S> merges(Function<AdmissionRequest<S>, S> function) {
         requireOnlyMutation("merges");
         requireFirst(settings.merger(), "merges");

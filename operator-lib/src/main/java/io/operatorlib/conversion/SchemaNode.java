@@ -1,6 +1,5 @@
 package io.operatorlib.conversion;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
@@ -8,6 +7,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.SchemaDefaults;
 import java.util.List;
 
 /**
@@ -55,23 +55,7 @@ record SchemaNode(JsonObject schema) {
 
     /** A copy of an object with the defaults that the API server fills in. */
     JsonObject addDefaults(JsonObject object) {
-        JsonObject copy = object.deepCopy();
-        fillIn(copy);
-        return copy;
-    }
-
-    private void fillIn(JsonElement value) {
-        if (value instanceof JsonObject object) {
-            Json.object(schema, "properties").asMap().forEach((name, property) -> {
-                JsonElement preset = Json.at(property, "default");
-                if (preset != null && !object.has(name)) {
-                    object.add(name, preset.deepCopy());
-                }
-            });
-            object.asMap().forEach((name, part) -> member(name).fillIn(part));
-        } else if (value instanceof JsonArray list) {
-            list.forEach(entry()::fillIn);
-        }
+        return SchemaDefaults.fillIn(schema, object);
     }
 
     private List<String> texts(String name) {

@@ -49,6 +49,16 @@ public final class ExternalInternals {
         return kind.hasData();
     }
 
+    /** Tells whether the author has called {@link ExternalKind#holdsData} or {@link ExternalKind#holdsNoData}. */
+    public static boolean statesContent(ExternalKind<?> kind) {
+        return kind.statesContent();
+    }
+
+    /** The ID of a listed value; empty without {@link ExternalKind#identifiedBy}, or if the ID is not known yet. */
+    public static Optional<String> findId(ExternalKind<?> kind, Object listed) {
+        return kind.findId(listed);
+    }
+
     /** See {@link ExternalKind#continuesAfterRefusedDeletion}. */
     public static boolean continuesAfterRefusal(ExternalKind<?> kind) {
         return kind.continuesAfterRefusal();

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kind of objects in an external system. An object has a name, and a value that describes it. An immutable value.
@@ -13,8 +14,10 @@ import java.util.function.Function;
  * <pre>{@code
  * record Queue(int partitions) {}
  *
- * static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
+ * static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class).holdsData();
  * }</pre>
+ *
+ * <p>With {@link io.operatorlib.Defaults#V0_6} or later, each kind needs either {@link #holdsData} or {@link #holdsNoData}.
  *
  * <p>The comparison and the options count only on the value that {@link ExternalSystem#kind} gets, and not on one in a plan.
  *
@@ -22,22 +25,32 @@ import java.util.function.Function;
  *     {@link #comparedBy}. So it must otherwise hold no password
  */
 public final class ExternalKind<D> {
+    /** What the author has said about the objects. */
+    private enum Content {
+        UNSTATED,
+        DATA,
+        NO_DATA
+    }
+
     private final String name;
     private final Class<D> type;
     private final BiFunction<D, D, Comparison> comparison;
-    private final boolean holdsData;
+    private final Content content;
+    private final @Nullable Function<D, ?> id;
     private final boolean continuesAfterRefusal;
 
     private ExternalKind(
             String name,
             Class<D> type,
             BiFunction<D, D, Comparison> comparison,
-            boolean holdsData,
+            Content content,
+            @Nullable Function<D, ?> id,
             boolean continuesAfterRefusal) {
         this.name = name;
         this.type = type;
         this.comparison = comparison;
-        this.holdsData = holdsData;
+        this.content = content;
+        this.id = id;
         this.continuesAfterRefusal = continuesAfterRefusal;
     }
 
@@ -53,7 +66,7 @@ public final class ExternalKind<D> {
                     "the kind of " + type.getSimpleName() + " needs a name, such as \"queue\"");
         }
         return new ExternalKind<>(
-                name, type, ExternalKind::compareWhole, /* holdsData= */ false, /* continuesAfterRefusal= */ false);
+                name, type, ExternalKind::compareWhole, Content.UNSTATED, null, /* continuesAfterRefusal= */ false);
     }
 
     private static <D> Comparison compareWhole(D found, D wanted) {
@@ -98,7 +111,7 @@ public final class ExternalKind<D> {
     }
 
     private ExternalKind<D> withComparison(BiFunction<D, D, Comparison> next) {
-        return new ExternalKind<>(name, type, next, holdsData, continuesAfterRefusal);
+        return new ExternalKind<>(name, type, next, content, id, continuesAfterRefusal);
     }
 
     /**
@@ -111,11 +124,53 @@ public final class ExternalKind<D> {
      *       fails with {@code ObjectUnknown}.
      * </ul>
      *
-     * <p>The deletion of the resource still deletes all its objects, unless {@link ExternalSystem#keptIf} keeps them. The records contain a
-     * hash of the kind's name, so keep that name in later releases.
+     * <p>{@link ExternalSystem#keptIf} decides whether the deletion of the resource deletes its objects. If others can create an object again, as
+     * a producer does with a topic of Kafka, also call {@link #identifiedBy}.
+     *
+     * <p>You can add this call for running resources, and it then protects each listed object. The records contain a hash of the kind's name and of
+     * the owner key, so keep both in later releases. A resource notices no loss if it is created again without its annotations. After a reverted removal
+     * or a takeover, an object is protected once it is usable. Only {@link io.operatorlib.Plan#prune(ExternalKind)} drops the record of an object that is gone.
+     *
+     * <p>The plan stops at a lost object, so later objects get no update and no rotated password. A cleanup that applies a lost object stops too. If
+     * removing the annotation does not help there, as after {@code kubectl replace}, remove the finalizer. With a plain status, the Event expires after
+     * an hour, and only the log keeps the message.
+     *
+     * <p>A resource has room for about 3,000 records, and a plan with more fails with {@code TooManyObjects} before it creates anything. From about 600
+     * records on, or with a plain status, {@code kubectl replace} erases them, and the operator records the listed objects again. An object that is lost at
+     * that time returns empty. With a library before 0.5.0, the records stay and protect nothing.
      */
     public ExternalKind<D> holdsData() {
-        return new ExternalKind<>(name, type, comparison, /* holdsData= */ true, continuesAfterRefusal);
+        return new ExternalKind<>(name, type, comparison, Content.DATA, id, continuesAfterRefusal);
+    }
+
+    /** Declares that a new object is as good as a lost one, as for a user or a permission. The library creates a missing object without asking. */
+    public ExternalKind<D> holdsNoData() {
+        return new ExternalKind<>(name, type, comparison, Content.NO_DATA, null, continuesAfterRefusal);
+    }
+
+    /**
+     * Names the ID that the system gives each new object, so that an object counts as lost if somebody has deleted it and created it again.
+     *
+     * <pre>{@code
+     * ExternalKind.of("topic", Topic.class).comparing(Topic::partitions).holdsData().identifiedBy(Topic::id)
+     * }</pre>
+     *
+     * <p>The resource remembers a hash of the ID. If a listing shows another ID, the object gets no update, and its step fails with {@code ObjectLost}
+     * until a user accepts the new object. A restore from a dump usually changes the ID too, so the user has to confirm it in the same way.
+     *
+     * <p>A resource that has no ID of an object yet adopts the present one. An ID takes a second record, so a resource has room for about 1,400
+     * such objects, and a plan with more fails only after their creation. The library 0.5.0 drops the IDs when it prunes, and still notices a missing object.
+     *
+     * @param function a pure function of a listed value. IDs are compared by their {@code toString()}. Null means that the ID is not known yet
+     * @throws IllegalStateException if {@link #holdsData} has not been called
+     */
+    public ExternalKind<D> identifiedBy(Function<D, ?> function) {
+        if (!hasData()) {
+            throw new IllegalStateException(
+                    "identifiedBy(...) protects data: call holdsData() first for the kind " + name);
+        }
+        return new ExternalKind<>(
+                name, type, comparison, content, Objects.requireNonNull(function), continuesAfterRefusal);
     }
 
     /**
@@ -127,7 +182,7 @@ public final class ExternalKind<D> {
      * all deletions. So do the deadline, and a request that uses up the timeout of {@link ExternalCall#beginRequest}.
      */
     public ExternalKind<D> continuesAfterRefusedDeletion() {
-        return new ExternalKind<>(name, type, comparison, holdsData, /* continuesAfterRefusal= */ true);
+        return new ExternalKind<>(name, type, comparison, content, id, /* continuesAfterRefusal= */ true);
     }
 
     /**
@@ -151,7 +206,17 @@ public final class ExternalKind<D> {
     }
 
     boolean hasData() {
-        return holdsData;
+        return content == Content.DATA;
+    }
+
+    boolean statesContent() {
+        return content != Content.UNSTATED;
+    }
+
+    Optional<String> findId(Object listed) {
+        return Optional.ofNullable(id)
+                .map(function -> function.apply(type.cast(listed)))
+                .map(Object::toString);
     }
 
     boolean continuesAfterRefusal() {

@@ -19,7 +19,8 @@ import java.util.function.Predicate;
  * <pre>{@code
  * var broker = ExternalSystem.of(APP, "example.com/broker", app -> clusterName + "/apps/" + app.key())
  *         .credentials(app -> app.spec().brokerSecret())
- *         .kind(QUEUE, new QueueClient());
+ *         .kind(QUEUE, new QueueClient())
+ *         .keptIf(app -> app.spec().keepQueue());
  *
  * Controller.of(APP).manages(broker).reconcile(seen -> Plan.of(status)
  *         .apply(QUEUE, seen.spec().queue(), new Queue(seen.spec().partitions()))
@@ -27,7 +28,7 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>The library lists each resource's objects regularly, and creates or updates those that differ from the plan. When the resource is
- * deleted, it deletes them, after all other cleanups of the operator. It needs {@link io.operatorlib.Defaults#V0_3} or later.
+ * deleted, it deletes them after all other cleanups of the operator, unless {@link #keptIf} keeps them. It needs {@link io.operatorlib.Defaults#V0_3} or later.
  */
 public final class ExternalSystem<S, T> {
     /** A longer time is probably a mistake in the unit. */
@@ -98,9 +99,13 @@ public final class ExternalSystem<S, T> {
     /**
      * Leaves the objects of these resources in the system when the resource is deleted. A later resource with the same owner key finds
      * them again. The predicate also ends a deletion that has begun.
+     *
+     * <p>With {@link io.operatorlib.Defaults#V0_6} or later, a system needs this call if one of its kinds {@linkplain ExternalKind#holdsData holds data}.
+     * {@code keptIf(resource -> true)} always keeps the objects, and {@code keptIf(resource -> false)} deletes them with their resource, also with
+     * {@code kubectl delete --cascade=orphan}.
      */
     public ExternalSystem<S, T> keptIf(Predicate<Resource<S, T>> kept) {
-        return new ExternalSystem<>(settings.withKept(kept));
+        return new ExternalSystem<>(settings.withKeptIf(kept));
     }
 
     /** Sets the time between two listings of a resource at rest; by default one minute. */

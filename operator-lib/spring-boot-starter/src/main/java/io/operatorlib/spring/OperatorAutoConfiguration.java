@@ -82,10 +82,10 @@ public class OperatorAutoConfiguration {
             throw new IllegalStateException(
                     "the operator needs a name: set spring.application.name, or operatorlib.name");
         }
-        var operator = Operator.named(name)
-                .defaults(properties.defaults())
-                .crdPolicy(properties.crdPolicy())
-                .namespaces(properties.namespaces());
+        var operator = Operator.named(name).crdPolicy(properties.crdPolicy()).namespaces(properties.namespaces());
+        if (properties.defaults() != null) {
+            operator = operator.defaults(properties.defaults());
+        }
         for (Crd crd : crds.orderedStream().toList()) {
             operator = operator.crd(crd);
         }

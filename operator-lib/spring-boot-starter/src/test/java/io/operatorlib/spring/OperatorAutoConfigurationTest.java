@@ -24,10 +24,13 @@ import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -96,6 +99,21 @@ class OperatorAutoConfigurationTest {
         application
                 .withPropertyValues("operatorlib.defaults=V0_3")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("a finalizer without a cleanup"));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void onlyAnApplicationWithoutThePropertyIsToldToSetIt(CapturedOutput log) {
+        var application = withoutDefaults
+                .withUserConfiguration(Application.class)
+                .withPropertyValues("spring.application.name=pages");
+        String advice = "set operatorlib.defaults=V0_6";
+
+        application
+                .withPropertyValues("operatorlib.defaults=V0_2")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(log).doesNotContain(advice);
+        application.run(context -> assertThat(log).containsOnlyOnce(advice));
     }
 
     @Test

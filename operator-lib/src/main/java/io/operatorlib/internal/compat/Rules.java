@@ -15,6 +15,9 @@ public final class Rules {
     /** Those of an operator that selects none. */
     public static final Defaults UNSELECTED = Defaults.V0_2;
 
+    /** Those that a new operator should select. */
+    public static final Defaults LATEST = Defaults.values()[Defaults.values().length - 1];
+
     /** Read on first use, so that a typo is an exception of that call, and not an error of class loading. */
     private static final Supplier<Rules> OF_PROCESS = Suppliers.memoize(() -> resolve(UNSELECTED, System.getenv()));
 
@@ -204,6 +207,16 @@ public final class Rules {
 
     /** Whether a replica that has given up its Lease waits before it creates a deleted CRD again, as every other replica does. */
     public boolean remembersRegisteredCrds() {
+        return isAtLeast(Defaults.V0_6);
+    }
+
+    /** Whether the manifest lists the admission webhooks, unless the installation says otherwise. */
+    public boolean closesAdmission() {
+        return isAtLeast(Defaults.V0_6);
+    }
+
+    /** Whether each external kind must say if it holds data, and a system with data what the deletion of a resource does. */
+    public boolean requiresStatementsOnData() {
         return isAtLeast(Defaults.V0_6);
     }
 

@@ -5,7 +5,7 @@ import io.operatorlib.internal.kube.Remembered;
 
 /**
  * The stored format of what a resource remembers about the external objects of one kind that holds data: one remembered value for each
- * object. The keys have a form that all releases hide from the reconciler.
+ * object, and a second one if the kind names its ID. The keys have a form that all releases hide from the reconciler.
  *
  * @param prefix of all keys of the kind
  * @param owner the resource's key in the system. A copy of the resource with another key has other objects, and so other records
@@ -22,20 +22,45 @@ public record DataRecords(String prefix, String owner) {
     /** The beginning of the keys of all kinds. */
     public static final String COMMON_PREFIX = TOPIC + "-";
 
+    private static final String ID = "id-";
+
     private static final int HALF_HASH = 8;
 
     public static DataRecords of(String system, String kind, String owner) {
         return new DataRecords(Remembered.hashed(TOPIC, system + " " + kind) + "-", owner);
     }
 
-    /** It has the whole hash, because half of it would be the same for two of some thousand names too often. */
+    /** The key of {@link #PLANNED} or {@link #LISTED}. */
     public String keyOf(String name) {
+        return prefix + hashName(name);
+    }
+
+    /**
+     * The key of the {@linkplain #hashId ID} that the object had when it became {@link #LISTED}. It has the {@link #prefix} too, so that release 0.5.0
+     * drops it when it prunes: that release would not update the ID of an object that it creates again.
+     */
+    public String keyOfId(String name) {
+        return prefix + ID + hashName(name);
+    }
+
+    /** It is the whole hash, because half of it would be the same for two of some thousand names too often. */
+    private String hashName(String name) {
         String hash = Remembered.hash(new JsonPrimitive(owner + "\n" + name));
-        return prefix + hash.substring(0, HALF_HASH) + "-" + hash.substring(HALF_HASH);
+        return hash.substring(0, HALF_HASH) + "-" + hash.substring(HALF_HASH);
+    }
+
+    /** The stored form of an ID, which may be long, and is not meant for everybody who may read the resource. */
+    public static String hashId(String id) {
+        return Remembered.hash(new JsonPrimitive(id));
+    }
+
+    /** Tells whether a key is that of an ID, of any kind. */
+    public static boolean isKeyOfId(String key) {
+        return key.startsWith(COMMON_PREFIX) && key.contains("-" + ID);
     }
 
     /** Tells whether a remembered value is such a record, of any kind. */
     public static boolean isRecord(String key, String value) {
-        return key.startsWith(COMMON_PREFIX) && (value.equals(PLANNED) || value.equals(LISTED));
+        return isKeyOfId(key) || (key.startsWith(COMMON_PREFIX) && (value.equals(PLANNED) || value.equals(LISTED)));
     }
 }

@@ -192,7 +192,7 @@ final class InstallObjects {
     }
 
     /**
-     * The webhook configurations, without a CA bundle. By default they are empty: the operator adds its webhooks, and they are installed only so that
+     * The webhook configurations, without a CA bundle. With open admission they are empty: the operator adds its webhooks, and they are installed only so that
      * they are uninstalled.
      */
     List<JsonObject> webhookConfigurations() {
@@ -221,7 +221,7 @@ final class InstallObjects {
         JsonObject configuration = emptyConfiguration(phase);
         JsonObject annotations = entry(AdmissionService.ANNOTATION, service);
         Json.object(configuration, "metadata").add("annotations", annotations);
-        if (operator.settings().closedAdmission()) {
+        if (operator.settings().closedAdmission().orElse(operator.rules().closesAdmission())) {
             annotations.addProperty(AdmissionRules.DECLARED, "true");
             JsonArray webhooks = declareWebhooks(phase, server, service).getAsJsonArray("webhooks");
             if (!webhooks

@@ -3,6 +3,7 @@ package io.operatorlib.internal.install;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.immutables.value.Value;
 
 /** The content of an {@link io.operatorlib.Installation}. Nothing changes its JSON trees. */
@@ -54,11 +55,8 @@ public abstract class InstallSettings {
         return true;
     }
 
-    /** Whether the webhook configurations list the webhooks, so that they apply before any replica has run. */
-    @Value.Default
-    public boolean closedAdmission() {
-        return false;
-    }
+    /** Whether the webhook configurations list the webhooks, so that they apply before any replica has run. If empty, the rules decide. */
+    public abstract Optional<Boolean> closedAdmission();
 
     /** Contents by path. */
     public abstract Map<String, String> chartFiles();

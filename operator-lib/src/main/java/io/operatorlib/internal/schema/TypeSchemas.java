@@ -499,7 +499,7 @@ public final class TypeSchemas {
         }
         constrain(schema, property.annotations(), property.inBean(), path);
         entries(schema, property.annotated(), property.inBean(), path);
-        Defaults.add(schema, property, path);
+        SchemaDefaults.add(schema, property, path);
         return schema;
     }
 

@@ -183,6 +183,7 @@ class PodEditsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // merges is released
     void wrongCombinationsAreRefused() {
         assertThatThrownBy(PODS::reinvoked).hasMessageContaining("edits(...)");
         assertThatThrownBy(() -> PODS.merges(AdmissionRequest::spec).edits(AdmissionRequest::spec))

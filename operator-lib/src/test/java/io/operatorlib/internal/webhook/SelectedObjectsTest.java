@@ -82,6 +82,7 @@ class SelectedObjectsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // merges is released
     void mistakesInTheSetupSayWhatToDo() {
         var labelled = PODS.withLabel("a");
         var custom = Kind.of("example.com", "v1", "Shop", String.class, Void.class);

@@ -82,7 +82,8 @@ public final class ChecksCost {
     }
 
     private static final Kind<Spec, Status> SHOP = Kind.of("example.com", "v1", "Shop", Spec.class, Status.class);
-    private static final ExternalKind<Monitor> MONITOR = ExternalKind.of("monitor", Monitor.class);
+    private static final ExternalKind<Monitor> MONITOR =
+            ExternalKind.of("monitor", Monitor.class).holdsNoData();
     private static final String PATH = "/apis/example.com/v1/namespaces/default/shops/a";
     private static final int PORT = 8080;
 

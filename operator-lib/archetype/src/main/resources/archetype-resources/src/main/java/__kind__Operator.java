@@ -19,8 +19,8 @@ public final class ${kind}Operator {
     /** The desired state, which users declare. */
     record ${kind}Spec(@MinLength(1) String title, String page) {}
 
-    /** The observed state, which the operator reports. */
-    record ${kind}Status(boolean ready) {}
+    /** Facts that the operator reports. Whether a ${kind} works is in its condition Ready, which the library corrects if a write fails. */
+    record ${kind}Status(String configMap) {}
 
     static final Kind<${kind}Spec, ${kind}Status> KIND =
             Kind.of("${apiGroup}", "v1", "${kind}", ${kind}Spec.class, ${kind}Status.class);
@@ -32,10 +32,9 @@ public final class ${kind}Operator {
         var text = HtmlEscapers.htmlEscaper().escape(seen.spec().page());
         var html = "<h1>" + title + "</h1>\n<p>" + text + "</p>\n";
         var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.html", html));
-        var ready = seen.owned(V1ConfigMap.class).size() == 1;
-        return Plan.of(new ${kind}Status(ready))
+        return Plan.of(new ${kind}Status(page.getMetadata().getName()))
                 .apply(page) // add further children here
-                .condition(Condition.ready(ready, "PageWritten", "the page is in a ConfigMap"));
+                .condition(Condition.ready(true, "PageWritten", "the page is in a ConfigMap"));
     }
 
     static Operator operator() {

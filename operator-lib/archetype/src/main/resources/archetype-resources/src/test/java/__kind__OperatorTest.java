@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import ${package}.${kind}Operator.${kind}Spec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.testing.PlannedSteps;
@@ -18,9 +17,8 @@ class ${kind}OperatorTest {
     /** The reconciler alone: an observation goes in, and a plan comes out. */
     @Test
     void plansAPageWithTheTitle() {
-        var seen = Observed.of(${kind}Operator.KIND, "default", "hello", new ${kind}Spec("Q&A", "Is 1 < 2?"))
-                .defaults(Defaults.V0_6)
-                .build();
+        var spec = new ${kind}Spec("Q&A", "Is 1 < 2?");
+        var seen = Observed.by(${kind}Operator.operator(), ${kind}Operator.KIND, "default", "hello", spec).build();
         var planned = PlannedSteps.of(${kind}Operator.reconcile(seen));
         var page = planned.objects(V1ConfigMap.class).get(0).getData().get("index.html");
         assertEquals("<h1>Q&amp;A</h1>\n<p>Is 1 &lt; 2?</p>\n", page);

@@ -49,8 +49,10 @@ final class ControllerCases {
     private static final UntypedKind UNTYPED = UntypedKind.of("v1", "ConfigMap");
     private static final Selection<V1ConfigMap, V1ConfigMap> LABELLED =
             Selection.of(V1ConfigMap.class).withLabel("app", "shop");
-    private static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
-    private static final ExternalKind<User> USER = ExternalKind.of("user", User.class);
+    private static final ExternalKind<Queue> QUEUE =
+            ExternalKind.of("queue", Queue.class).holdsNoData();
+    private static final ExternalKind<User> USER =
+            ExternalKind.of("user", User.class).holdsNoData();
     private static final Duration INTERVAL = Duration.ofSeconds(7);
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final Set<String> SOURCE = Set.of("source");

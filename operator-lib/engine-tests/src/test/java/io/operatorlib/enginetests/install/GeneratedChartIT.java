@@ -63,6 +63,7 @@ class GeneratedChartIT {
     void theChartHasTheObjectsOfTheManifest(Path helm) throws Exception {
         assertSame(helm, PLAIN.namespaces(List.of("a")), "-n 123", "--namespace=123");
         assertSame(helm, FULL, "-n web", "--skip-crds");
+        assertSame(helm, FULL.installation(FULL.installation().withOpenAdmission()), "-n web", "--skip-crds");
         assertSame(helm, FULL.crdPolicy(CrdPolicy.CHECK), "-n web --set replicas=1", "--replicas=1");
         assertSame(helm, FULL.shard(Shard.named("east").withLabels("a")), "-n web", "--skip-crds");
         assertSame(
@@ -95,10 +96,9 @@ class GeneratedChartIT {
     @ParameterizedTest
     @MethodSource("helms")
     void listedWebhooksFollowTheNamespacesOfTheRelease(Path helm) throws Exception {
-        Operator closed = FULL.admission(
-                        AdmissionWebhook.of(Selection.of(V1Pod.class).withLabel("agent"))
-                                .edits(AdmissionRequest::spec))
-                .installation(FULL.installation().withClosedAdmission());
+        Operator closed =
+                FULL.admission(AdmissionWebhook.of(Selection.of(V1Pod.class).withLabel("agent"))
+                        .edits(AdmissionRequest::spec));
 
         assertSame(helm, closed, "-n tools", "--skip-crds --namespace=tools");
         assertSame(

@@ -69,6 +69,23 @@ class GeneratedManifestTest {
         return grants;
     }
 
+    private static boolean listsWebhooks(Operator operator) {
+        return objects(operator.installManifest()).stream()
+                .anyMatch(object -> !Json.list(object, "webhooks").isEmpty());
+    }
+
+    @Test
+    void admissionIsClosedUnlessTheInstallationOrTheFormerRulesOpenIt() {
+        Operator former = FULL.defaults(Defaults.V0_4);
+
+        assertThat(listsWebhooks(FULL)).isTrue();
+        assertThat(listsWebhooks(FULL.installation(FULL.installation().withOpenAdmission())))
+                .isFalse();
+        assertThat(listsWebhooks(former)).isFalse();
+        assertThat(listsWebhooks(former.installation(former.installation().withClosedAdmission())))
+                .isTrue();
+    }
+
     @Test
     void additionsThatWouldBreakTheChartAreRefused(@TempDir Path folder) {
         var plain = Installation.defaults().image("a:1");

@@ -38,7 +38,8 @@ import testsupport.ShortCase;
 class SickServerTest {
     record Topic(int size) {}
 
-    private static final ExternalKind<Topic> TOPIC = ExternalKind.of("topic", Topic.class);
+    private static final ExternalKind<Topic> TOPIC =
+            ExternalKind.of("topic", Topic.class).holdsNoData();
     private static final String SILENT = "the server does not answer";
 
     private final Crowd crowd = new Crowd();
@@ -259,7 +260,7 @@ class SickServerTest {
     @Test
     void theWritesOfAnIndependentPartDoNotWaitForAnotherSystem() {
         record Entry(int size) {}
-        var entry = ExternalKind.of("entry", Entry.class);
+        var entry = ExternalKind.of("entry", Entry.class).holdsNoData();
         var directory = new InMemoryObjects<Entry>();
         var plans = new AtomicInteger();
         crowd.start(scheduler -> Crowd.controller()

@@ -3,7 +3,6 @@ package io.operatorlib.enginetests.network;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
-import io.operatorlib.Installation;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -55,8 +54,7 @@ final class PageOperator {
                 .admission(AdmissionWebhook.of(PAGE)
                         .labels(request -> Map.of("admitted", "true"))
                         .validates(request -> Verdict.allow()
-                                .denyIf(request.spec().text().isEmpty(), "spec.text", "must not be empty")))
-                .installation(Installation.defaults().withClosedAdmission());
+                                .denyIf(request.spec().text().isEmpty(), "spec.text", "must not be empty")));
     }
 
     public static void main(String[] arguments) {

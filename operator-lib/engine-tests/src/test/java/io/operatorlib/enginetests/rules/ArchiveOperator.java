@@ -46,7 +46,8 @@ final class ArchiveOperator {
     record Account(int quota) {}
 
     private static final Kind<Spec, Status> ARCHIVE = Kind.of("example.com", "v1", "Archive", Spec.class, Status.class);
-    private static final ExternalKind<Account> ACCOUNT = ExternalKind.of("account", Account.class);
+    private static final ExternalKind<Account> ACCOUNT =
+            ExternalKind.of("account", Account.class).holdsNoData();
     private static final List<String> IDLE =
             List.of("etcd", "gateway", "start", "--listen-addr=127.0.0.1:0", "--endpoints=127.0.0.1:2379");
 

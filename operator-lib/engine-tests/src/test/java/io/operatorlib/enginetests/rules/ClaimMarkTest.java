@@ -376,7 +376,7 @@ class ClaimMarkTest {
         apps.declare("a", "dump");
         assertThat(apps.reconciled("a")).contains("two steps write the mark import of the claim a-data");
         apps.start(Defaults.V0_2, controller().reconcile(twice));
-        assertThat(apps.reconciled("a")).contains("add .defaults(Defaults.V0_4)");
+        assertThat(apps.reconciled("a")).contains("add .defaults(Defaults." + LatestRules.DEFAULTS + ")");
         apps.start(LatestRules.DEFAULTS, Controller.of(APP).owns(V1Job.class).reconcile(twice));
         assertThat(apps.reconciled("a")).contains("add .referencesLocal(V1PersistentVolumeClaim.class");
     }

@@ -17,6 +17,7 @@ import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -161,7 +162,9 @@ class StepOrderTest {
 
         apps.declare("a", "");
 
-        assertThat(apps.reconciled("a")).startsWith("False").contains("add .defaults(Defaults.V0_4)");
+        assertThat(apps.reconciled("a"))
+                .startsWith("False")
+                .contains("add .defaults(Defaults." + LatestRules.DEFAULTS + ")");
         assertThat(apps.has(V1ConfigMap.class, "a-new")).isFalse();
     }
 

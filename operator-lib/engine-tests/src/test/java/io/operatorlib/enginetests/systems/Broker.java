@@ -50,8 +50,9 @@ final class Broker implements AutoCloseable {
     record Call(Duration at, String what) {}
 
     static final Kind<Spec, Status> TENANT = Kind.of("broker.example.com", "v1", "Tenant", Spec.class, Status.class);
-    static final ExternalKind<User> USER = ExternalKind.of("user", User.class);
-    static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
+    static final ExternalKind<User> USER = ExternalKind.of("user", User.class).holdsNoData();
+    static final ExternalKind<Queue> QUEUE =
+            ExternalKind.of("queue", Queue.class).holdsNoData();
     static final String TENANTS = "/apis/broker.example.com/v1/namespaces/default/tenants/";
     static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
@@ -96,6 +97,7 @@ final class Broker implements AutoCloseable {
         cluster.operator(ports -> {
             var system = ExternalSystem.of(TENANT, "example.com/broker", meta -> "east/" + meta.key())
                     .credentials(tenant -> tenant.spec().secret())
+                    .keptIf(tenant -> false)
                     .kind(USER, observe(ports, simulatedUsers.client(ports), () -> usersAnswer))
                     .kind(queueKind, observe(ports, simulatedQueues.client(ports), () -> true));
             extension

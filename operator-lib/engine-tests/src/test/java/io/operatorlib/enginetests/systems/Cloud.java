@@ -32,7 +32,8 @@ record Cloud(Sim sim, SimCluster cluster, InMemoryObjects<Database> databases) {
     record Database(int size, @Nullable String window, String state, String token) {}
 
     static final Kind<Spec, Status> APP = Kind.of("cloud.example.com", "v1", "App", Spec.class, Status.class);
-    static final ExternalKind<Database> DATABASE = ExternalKind.of("database", Database.class);
+    static final ExternalKind<Database> DATABASE =
+            ExternalKind.of("database", Database.class).holdsNoData();
     static final Duration BUSY = Duration.ofSeconds(25);
     static final String TOKEN = "t0ken-of-the-cloud";
 
@@ -62,6 +63,7 @@ record Cloud(Sim sim, SimCluster cluster, InMemoryObjects<Database> databases) {
         var cluster = SimCluster.running(sim, ports -> {
             var system = ExternalSystem.of(APP, "example.com/cloud", meta -> "east/" + meta.key())
                     .kind(kind, simulated.client(ports))
+                    .keptIf(app -> false)
                     .listingDelay(LAG)
                     .interval(Duration.ofSeconds(20));
             return LatestRules.operator("apps")

@@ -129,7 +129,7 @@ class SeveralServersTest {
     @Test
     void aWriteThatHangsTakesNoPlaceOfTheSystemOfALaterStep() {
         record Host() {}
-        var kind = ExternalKind.of("host", Host.class);
+        var kind = ExternalKind.of("host", Host.class).holdsNoData();
         var dns = ExternalSystem.of(TENANT, "example.com/dns", meta -> "east/" + meta.key())
                 .server(any -> "dns")
                 .kind(kind, new InMemoryObjects<Host>());

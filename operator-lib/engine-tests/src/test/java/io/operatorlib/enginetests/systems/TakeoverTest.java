@@ -62,6 +62,7 @@ class TakeoverTest {
         var simulated = SimulatedKind.of(sim, TOPIC, new Topics(topics));
         return SimCluster.running(sim, ports -> {
             var broker = ExternalSystem.of(RESOURCE, "example.com/broker", Meta::name)
+                    .keptIf(topic -> false)
                     .kind(TOPIC, simulated.client(ports));
             return LatestRules.operator("topics")
                     .crd(Crd.hub(RESOURCE))

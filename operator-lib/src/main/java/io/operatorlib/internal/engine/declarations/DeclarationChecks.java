@@ -1,6 +1,8 @@
 package io.operatorlib.internal.engine.declarations;
 
 import io.operatorlib.Meta;
+import io.operatorlib.external.ExternalInternals;
+import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
@@ -85,8 +87,11 @@ public final class DeclarationChecks {
                                 + type.getSimpleName() + ": give each a record of its own");
             }
             if (rules.infersFromPlans()) {
-                throw new IllegalArgumentException(
-                        "external objects need newer rules: call .defaults(Defaults.V0_4) before .controller(...)");
+                throw new IllegalArgumentException("external objects need newer rules: call .defaults(Defaults."
+                        + Rules.LATEST + ") before .controller(...)");
+            }
+            if (rules.requiresStatementsOnData()) {
+                checkStatementsOnData(listing.system(), listing.kind());
             }
         }
         for (SecretNeed<?, ?> need : controller.secretNeeds()) {
@@ -94,6 +99,26 @@ public final class DeclarationChecks {
                 throw new IllegalArgumentException("cleanupNeedsSecrets names " + need.cleanup()
                         + ", but the controller's finalizers are " + controller.finalizers());
             }
+        }
+    }
+
+    /** Either default would be wrong for many programs: one loses data, and the other asks a user about each missing permission. */
+    private static void checkStatementsOnData(SystemSettings<?, ?> system, ExternalKind<?> kind) {
+        if (!ExternalInternals.statesContent(kind)) {
+            throw new IllegalArgumentException(
+                    """
+                    the kind %1$s of %2$s does not say whether its objects hold data. Choose one:
+                      ExternalKind.of("%1$s", %3$s.class).holdsData()    // if one is lost, the operator stops and asks, as a database needs
+                      ExternalKind.of("%1$s", %3$s.class).holdsNoData()  // if one is lost, the operator creates it again, as a permission needs\
+                    """.formatted(kind, system.name(), kind.type().getSimpleName()));
+        }
+        if (ExternalInternals.holdsData(kind) && system.keptIf().isEmpty()) {
+            throw new IllegalArgumentException(
+                    """
+                    the kind %s holds data, but the system %s does not say what the deletion of a %s does. Choose one, or decide by a field of the spec:
+                      system.keptIf(resource -> true)   // its objects stay, with their data
+                      system.keptIf(resource -> false)  // its objects are deleted, with their data\
+                    """.formatted(kind, system.name(), system.resources().kind()));
         }
     }
 

@@ -36,9 +36,12 @@ public interface SystemSettings<S, T> {
 
     Optional<Function<Resource<S, T>, String>> server();
 
-    @Value.Default
+    /** What the author has stated about the deletion of a resource. */
+    Optional<Predicate<Resource<S, T>>> keptIf();
+
+    /** Selects the resources whose objects stay. */
     default Predicate<Resource<S, T>> kept() {
-        return resource -> false;
+        return keptIf().orElse(resource -> false);
     }
 
     @Value.Default

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.inference;
 import com.google.common.base.Suppliers;
 import io.operatorlib.Defaults;
 import io.operatorlib.Step;
+import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.plan.Node;
@@ -73,7 +74,8 @@ final class InferredRules<S, T> implements PlanRules {
                     || node instanceof Node.OnClaims
                     || (node instanceof Node.Action action && action.record().isPresent())) {
                 throw new IllegalArgumentException(
-                        "applyAndWait, waitUntil, runOnce and marks on claims need newer rules: add .defaults(Defaults.V0_4) to the operator");
+                        "applyAndWait, waitUntil, runOnce and marks on claims need newer rules: add .defaults(Defaults."
+                                + Rules.LATEST + ") to the operator");
             }
         }
     }

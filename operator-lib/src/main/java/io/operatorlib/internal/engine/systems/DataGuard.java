@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -24,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * Decides on the objects of a kind that {@linkplain ExternalKind#holdsData holds data}, by the resource's {@link DataRecords}.
  *
  * <p><b>Flow.</b> no record → {@code planned}, before the creation → {@code listed}, once a listing shows the object without a reason to
- * wait → {@code planned}, before the deletion → no record, once pruning finds the object gone.
+ * wait → {@code planned}, before the deletion → no record, once pruning finds the object gone. The object's ID is stored with
+ * {@code listed}, and counts only beside it. So a user who removes that one record accepts both a missing and a replaced object.
  *
- * <p><b>Guarantees.</b> A missing object with the record {@code listed} is not created, and an object without a record is not pruned.
+ * <p><b>Guarantees.</b> A missing object with the record {@code listed} is not created, one with another ID is not changed, and an object without a record is not pruned.
  * Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
  *
  * @param deletesAll whether the resource is deleted with all its objects, even unknown ones
@@ -49,20 +51,36 @@ record DataGuard(
         }
     }
 
-    /** Adds the record of a wanted object that exists. One without a record is older than the records, and may have data while it waits. */
-    void recordListed(String name, BooleanSupplier waits, Map<String, @Nullable String> changes) {
-        if (keepsRecords()) {
-            String key = format.keyOf(name);
-            String stored = remembered.get(key);
-            if (stored == null || (!stored.equals(LISTED) && !waits.getAsBoolean())) {
-                changes.put(key, LISTED);
+    /** Adds the records of a wanted object that exists. One without a record is older than the records, and may have data while it waits. */
+    void recordListed(String name, Object value, BooleanSupplier waits, Map<String, @Nullable String> changes) {
+        if (!keepsRecords()) {
+            return;
+        }
+        String stored = remembered.get(format.keyOf(name));
+        String keyOfId = format.keyOfId(name);
+        boolean isNew = stored == null || (!stored.equals(LISTED) && !waits.getAsBoolean());
+        if (isNew) {
+            changes.put(format.keyOf(name), LISTED);
+        }
+        if (isNew || (LISTED.equals(stored) && !remembered.containsKey(keyOfId))) {
+            String id = findId(value).orElse(null);
+            if (!Objects.equals(id, remembered.get(keyOfId))) {
+                changes.put(keyOfId, id);
             }
         }
     }
 
+    private Optional<String> findId(Object value) {
+        return ExternalInternals.findId(kind, value).map(DataRecords::hashId);
+    }
+
+    private boolean mayHaveHadData(String name) {
+        return ExternalInternals.holdsData(kind) && LISTED.equals(remembered.get(format.keyOf(name)));
+    }
+
     /** Empty if a missing object may be created. */
     Optional<RefusedWrite> refuseCreation(String name) {
-        if (!ExternalInternals.holdsData(kind) || !LISTED.equals(remembered.get(format.keyOf(name)))) {
+        if (!mayHaveHadData(name)) {
             return Optional.empty();
         }
         return Optional.of(new RefusedWrite(
@@ -72,6 +90,20 @@ record DataGuard(
                         + ", or remove the annotation " + Remembered.annotation(format.keyOf(name))
                         + " from this resource to get an empty one",
                 /* prunes= */ false));
+    }
+
+    /** Empty unless a listed object has another ID than the one that the resource remembers. */
+    Optional<RefusedWrite> refuseReplaced(String name, Object value) {
+        return findId(value)
+                .filter(id -> mayHaveHadData(name) && !id.equals(remembered.getOrDefault(format.keyOfId(name), id)))
+                .map(any -> new RefusedWrite(
+                        "the check of the " + kind + " " + name,
+                        StepRefusedException.OBJECT_LOST,
+                        "it has another ID, so it was deleted and created again, and its data may be lost. If you have restored it from a dump,"
+                                + " or accept it as it is, remove the annotation "
+                                + Remembered.annotation(format.keyOf(name))
+                                + " from this resource",
+                        /* prunes= */ false));
     }
 
     boolean mayPrune(String name) {
@@ -94,6 +126,7 @@ record DataGuard(
         var kept = new HashSet<String>();
         if (keepsRecords()) {
             Stream.concat(pruned.stream(), wanted.stream()).map(format::keyOf).forEach(kept::add);
+            wanted.stream().map(format::keyOfId).forEach(kept::add);
             pruned.stream()
                     .map(format::keyOf)
                     .filter(key -> !PLANNED.equals(remembered.get(key)))

@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.markers.ExternalApply;
 import io.operatorlib.internal.engine.markers.RecordChanges;
+import io.operatorlib.internal.engine.markers.RefusedWrite;
 import io.operatorlib.internal.engine.markers.RunOnce;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.formats.DataRecords;
@@ -82,7 +83,7 @@ final class KindSteps<S, T, D> {
     void addRecords(ExternalApply object, Map<String, @Nullable String> changes) {
         String name = object.name();
         if (listed.containsKey(name)) {
-            guard.recordListed(name, () -> ExternalInternals.waits(compare(object)), changes);
+            guard.recordListed(name, findListed(name), () -> ExternalInternals.waits(compare(object)), changes);
             return;
         }
         guard.recordMissing(name, changes);
@@ -91,13 +92,15 @@ final class KindSteps<S, T, D> {
         }
     }
 
+    private D findListed(String name) {
+        return kind.type().cast(Objects.requireNonNull(listed.get(name)));
+    }
+
     private Comparison compare(ExternalApply object) {
         return comparisons.computeIfAbsent(
                 object.name(),
                 name -> ExternalInternals.compare(
-                        kind,
-                        kind.type().cast(Objects.requireNonNull(listed.get(name))),
-                        kind.type().cast(object.wanted())));
+                        kind, findListed(name), kind.type().cast(object.wanted())));
     }
 
     /**
@@ -116,6 +119,11 @@ final class KindSteps<S, T, D> {
                             refusal -> steps.add(DeprecatedTypes.stepOf(refusal)),
                             () -> create(object, wanted, password, steps));
             return Optional.of(object + " exists");
+        }
+        Optional<RefusedWrite> replaced = guard.refuseReplaced(name, findListed(name));
+        if (replaced.isPresent()) {
+            steps.add(DeprecatedTypes.stepOf(replaced.get()));
+            return Optional.of(object + " is accepted");
         }
         if (password.isPresent() && ExternalInternals.isUsable(compare(object))) {
             setPassword(name, stamp(secret.orElseThrow(), password.get()), password, steps);
@@ -226,7 +234,10 @@ final class KindSteps<S, T, D> {
             if (managed.ageOf(latest).compareTo(RECENT) > 0) {
                 latest = managed.list(from.seen(), wait -> {}, () -> false);
             }
-            if (!latest.containsKey(name)) {
+            Object present = latest.get(name);
+            if (present == null
+                    || !ExternalInternals.findId(kind, present)
+                            .equals(ExternalInternals.findId(kind, findListed(name)))) {
                 throw new StaleObservationException("the " + kind + " " + name + " is no longer listed");
             }
             write.run(context);

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
@@ -22,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Outside a simulation, {@code Operator.start} says what it leaves out. */
+/** Outside a simulation, {@code Operator.start} says what it leaves out. Each start warns of rules that nobody has selected. */
 class StartWarningIT {
     @Test
     void startWarnsOnlyIfTheOperatorHasAPartThatItOmits() throws InterruptedException {
@@ -33,6 +34,20 @@ class StartWarningIT {
 
         assertThat(startAndReadWarnings(plain)).isEmpty();
         assertThat(startAndReadWarnings(withSource)).singleElement().asString().contains("call serve()");
+    }
+
+    @Test
+    void onlyAnOperatorThatSelectsNoRulesIsToldToSelectThem() throws InterruptedException {
+        // selects no Defaults
+        var forgetful = Operator.named("warned")
+                .crd(Crd.hub(World.GREETING))
+                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
+
+        assertThat(startAndReadWarnings(forgetful))
+                .singleElement()
+                .asString()
+                .contains("add .defaults(Defaults." + LatestRules.DEFAULTS + ")");
+        assertThat(startAndReadWarnings(forgetful.defaults(Defaults.V0_2))).isEmpty();
     }
 
     private static List<String> startAndReadWarnings(Operator operator) throws InterruptedException {
@@ -52,7 +67,7 @@ class StartWarningIT {
         }
         return log.list.stream()
                 .map(ILoggingEvent::getFormattedMessage)
-                .filter(line -> line.endsWith("operator=warned"))
+                .filter(line -> line.contains("operator=warned"))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.schema;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -11,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Default values in schemas. The API server refuses a CRD with a default that its own schema does not allow. */
-final class Defaults {
-    private Defaults() {}
+public final class SchemaDefaults {
+    private SchemaDefaults() {}
 
     /** Adds the default of a property, if it has one. */
     static void add(JsonObject schema, SchemaProperty property, String path) {
@@ -45,6 +46,33 @@ final class Defaults {
             return JsonParser.parseString(text);
         } catch (JsonParseException e) {
             throw new IllegalArgumentException("@Default of " + path + " is not JSON: " + text, e);
+        }
+    }
+
+    /** A copy of an object with the defaults that the API server fills in. */
+    public static JsonObject fillIn(JsonObject schema, JsonObject object) {
+        JsonObject copy = object.deepCopy();
+        fillInPlace(schema, copy);
+        return copy;
+    }
+
+    private static void fillInPlace(JsonObject schema, JsonElement value) {
+        if (value instanceof JsonObject object) {
+            JsonObject properties = Json.object(schema, "properties");
+            properties.asMap().forEach((name, property) -> {
+                JsonElement preset = Json.at(property, "default");
+                if (preset != null && !object.has(name)) {
+                    object.add(name, preset.deepCopy());
+                }
+            });
+            object.asMap()
+                    .forEach((name, part) -> fillInPlace(
+                            properties.get(name) instanceof JsonObject known
+                                    ? known
+                                    : Json.object(schema, "additionalProperties"),
+                            part));
+        } else if (value instanceof JsonArray list) {
+            list.forEach(entry -> fillInPlace(Json.object(schema, "items"), entry));
         }
     }
 }

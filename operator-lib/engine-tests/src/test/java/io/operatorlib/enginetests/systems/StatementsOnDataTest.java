@@ -1,0 +1,81 @@
+package io.operatorlib.enginetests.systems;
+
+import static io.operatorlib.enginetests.systems.Broker.TENANT;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import io.operatorlib.Controller;
+import io.operatorlib.Defaults;
+import io.operatorlib.Meta;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.enginetests.systems.Broker.Queue;
+import io.operatorlib.enginetests.systems.Broker.Spec;
+import io.operatorlib.enginetests.systems.Broker.Status;
+import io.operatorlib.external.ExternalKind;
+import io.operatorlib.external.ExternalSystem;
+import io.operatorlib.testing.InMemoryObjects;
+import org.junit.jupiter.api.Test;
+
+/** An author cannot forget to say whether external objects hold data, and what the deletion of a resource does to that data. */
+class StatementsOnDataTest {
+    private static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
+
+    private static ExternalSystem<Spec, Status> createSystem(ExternalKind<Queue> kind) {
+        return ExternalSystem.of(TENANT, "example.com/broker", Meta::name)
+                .kind(Broker.USER, new InMemoryObjects<>())
+                .kind(kind, new InMemoryObjects<>());
+    }
+
+    private static Operator build(Defaults defaults, ExternalSystem<Spec, Status> system) {
+        return Operator.named("tenants")
+                .defaults(defaults)
+                .controller(Controller.of(TENANT).manages(system).reconcile(seen -> Plan.withoutStatus()));
+    }
+
+    @Test
+    void aKindWithoutAStatementIsRefusedWithBothChoices() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(
+                        () -> build(LatestRules.DEFAULTS, createSystem(QUEUE).keptIf(tenant -> true)))
+                .withMessageContainingAll(
+                        "the kind queue of example.com/broker",
+                        "ExternalKind.of(\"queue\", Queue.class).holdsData()",
+                        "ExternalKind.of(\"queue\", Queue.class).holdsNoData()");
+    }
+
+    @Test
+    void aSystemWithDataAndWithoutAStatementIsRefusedWithBothChoices() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsData())))
+                .withMessageContainingAll(
+                        "the deletion of a Tenant", "keptIf(resource -> true)", "keptIf(resource -> false)");
+    }
+
+    @Test
+    void theOrderOfTheCallsDoesNotGetAroundIt() {
+        Operator former = build(Defaults.V0_4, createSystem(QUEUE));
+
+        assertThatIllegalArgumentException().isThrownBy(() -> former.defaults(LatestRules.DEFAULTS));
+    }
+
+    @Test
+    void eitherChoiceIsAcceptedAndTheFormerRulesNeedNone() {
+        assertThatNoException().isThrownBy(() -> {
+            build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsNoData()));
+            build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsData()).keptIf(tenant -> true));
+            build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsData()).keptIf(tenant -> false));
+            build(Defaults.V0_4, createSystem(QUEUE));
+            build(Defaults.V0_4, createSystem(QUEUE.holdsData()));
+        });
+    }
+
+    @Test
+    void onlyAKindWithDataCanNameItsId() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> QUEUE.holdsNoData().identifiedBy(Queue::size))
+                .withMessageContaining("call holdsData() first");
+    }
+}

@@ -1,6 +1,7 @@
 package io.operatorlib.testing;
 
 import io.operatorlib.testing.internal.InjectionRuns;
+import io.operatorlib.testing.internal.ThreadLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -115,7 +116,7 @@ public sealed interface FaultReport permits HarmTable {
                     .append("replay: " + InjectionRuns.replayCommand(run) + "\n  ")
                     .append(failure.message());
         }
-        throw new SimulationFailure(message.toString());
+        throw new SimulationFailure(ThreadLines.moveToEnd(message.toString()));
     }
 
     /** A run that failed. */

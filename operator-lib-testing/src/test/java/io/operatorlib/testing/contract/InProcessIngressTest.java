@@ -3,6 +3,7 @@ package io.operatorlib.testing.contract;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
+import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.Caller;
 
 class InProcessIngressTest extends IngressContract {
@@ -10,6 +11,7 @@ class InProcessIngressTest extends IngressContract {
 
     InProcessIngressTest() {
         server.makeStrict();
+        ApiServerInternals.checkIngressClasses(server);
     }
 
     @Override

@@ -74,6 +74,9 @@ abstract class IngressContract {
             b.example.com          | B.example.com                               | Invalid      | tls[0].hosts[0]
             certificate            | shop/tls                                    | Invalid      | tls[0].secretName
             nginx                  | Nginx                                       | Invalid      | ingressClassName
+            nginx                  | ""                                          | Invalid      | ingressClassName
+            shop-                  | shop-, annotations: {kubernetes.io/ingress.class: nginx} |  |
+            shop-                  | shop-, annotations: {kubernetes.io/ingress.class: other} | Invalid | kubernetes.io/ingress.class
             """)
     void aNewIngressIsValidated(String part, String replacement, @Nullable String reason, @Nullable String field) {
         assertThat(VALID).containsOnlyOnce(part);
@@ -98,5 +101,17 @@ abstract class IngressContract {
                 .withBody("application/merge-patch+json", "{\"spec\": {\"rules\": [{\"host\": \"A\"}]}}");
 
         assertThat(Json.text(send(patch), "message")).contains("spec.rules[0].host: Invalid value");
+    }
+
+    @Test
+    void anUpdateMayAnnotateAnotherClass() {
+        var patch = ApiRequest.of(
+                        ApiRequest.Method.PATCH,
+                        INGRESSES + "/" + Json.key(create(VALID)).name())
+                .withBody(
+                        "application/merge-patch+json",
+                        "{\"metadata\": {\"annotations\": {\"kubernetes.io/ingress.class\": \"other\"}}}");
+
+        assertThat(Json.uid(send(patch))).isNotEmpty();
     }
 }

@@ -289,7 +289,7 @@ public final class ApiServer {
 
     /**
      * From now on, does two more things that Kubernetes does: refuses an invalid Ingress, and calls a mutating webhook with the reinvocation policy
-     * {@code IfNeeded} again. {@code Checks.V0_5} turns this on.
+     * {@code IfNeeded} again. {@code Checks.V0_5} and later sets turn this on.
      */
     public void makeStrict() {
         verbs.makeStrict();

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>Chaos tests do not compare the objects that the stand-ins create. Pods do not wait for their claims, Secrets or
- * ConfigMaps. Do not use them beside a simulated kubelet. Under {@code Checks}, a DaemonSet gets one pod too. Under {@code Checks.V0_5}, a
+ * ConfigMaps. Do not use them beside a simulated kubelet. Under {@code Checks}, a DaemonSet gets one pod too. From {@code Checks.V0_5} on, a
  * HorizontalPodAutoscaler keeps its workload at {@code minReplicas}, as it does without load.
  */
 public final class SimulatedWorkloads {

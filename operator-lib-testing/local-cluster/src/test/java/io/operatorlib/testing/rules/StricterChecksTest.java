@@ -49,6 +49,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.LargeOnly;
 import testsupport.Slow;
 
@@ -173,6 +175,25 @@ class StricterChecksTest {
 
         assertThatThrownBy(() -> Checks.V0_5.tests(scenario)).hasMessageContaining("spec.rules[0].host: Invalid value");
         assertThat(Checks.V0_4.tests(scenario)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', spec.ingressClassName: Invalid value", "nginx, other, differs from spec.ingressClassName"})
+    void onlyTheLatestSetRefusesAWrongIngressClass(String name, String annotated, String refusal) {
+        var scenario = withWorkloads(Controller.of(SHOP).owns(V1Ingress.class).reconcile(seen -> {
+                    var meta = seen.childMeta("web").putAnnotationsItem("kubernetes.io/ingress.class", annotated);
+                    V1Ingress ingress = Resources.ingress(meta, null, "web", "http");
+                    ingress.getSpec().ingressClassName(name);
+                    return Plan.of(new Status(true)).apply(ingress);
+                }))
+                .eventually(
+                        "the Ingress exists without an empty class",
+                        cluster -> cluster.get(V1Ingress.class, "a-web")
+                                .filter(ingress -> !"".equals(ingress.getSpec().getIngressClassName()))
+                                .isPresent());
+
+        assertThatThrownBy(() -> Checks.V0_6.tests(scenario)).hasMessageContaining(refusal);
+        assertThat(Checks.V0_5.tests(scenario)).isNotEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.chaos;
 
 import io.operatorlib.testing.internal.ReplayCommand;
+import io.operatorlib.testing.internal.ThreadLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ public final class ChaosFailure extends AssertionError {
     private static final int STEPS = 4;
 
     ChaosFailure(String message) {
-        super(message);
+        super(ThreadLines.moveToEnd(message));
     }
 
     /** Reduces the failed schedule, writes the files for a replay, and describes the failure. */

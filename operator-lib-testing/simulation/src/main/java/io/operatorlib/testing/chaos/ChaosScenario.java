@@ -44,7 +44,7 @@ import org.immutables.value.Value;
  *         .given(WEBSITE, "hello", new WebsiteSpec("Hello", "It works."))
  *         .edit("another title", WEBSITE, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
  *         .eventually("the page exists", cluster -> cluster.get(V1ConfigMap.class, "hello-page").isPresent());
- * return Checks.V0_5.tests(scenario);
+ * return Checks.V0_6.tests(scenario);
  * }</pre>
  *
  * <p>Every scenario has common faults, such as a crash of the operator. Add your own with {@link #fault(Fault)}.
@@ -404,7 +404,7 @@ public final class ChaosScenario<W> {
     }
 
     /**
-     * Exempts one object, field or call from a rule of {@link Checks#V0_5}. The rule's failure prints the first two arguments.
+     * Exempts one object, field or call from a rule of the {@link Checks}. The rule's failure prints the first two arguments.
      *
      * <pre>{@code
      * scenario.exempt("mountedFiles", "configmaps/hello-page", "the server reads the page for each request")
@@ -423,11 +423,15 @@ public final class ChaosScenario<W> {
     }
 
     private static <E> E findByName(String name, String noun, List<E> all) {
+        var later = new ArrayList<>(List.of(RuleName.values()));
+        later.removeAll(RuleName.listIn(CheckSet.V0_5));
+        var earlier = new ArrayList<Object>(all);
+        earlier.removeAll(later);
         return all.stream()
                 .filter(one -> one.toString().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only " + all));
+                .orElseThrow(() -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only "
+                        + earlier + ", and since Checks.V0_6 " + later));
     }
 
     /**

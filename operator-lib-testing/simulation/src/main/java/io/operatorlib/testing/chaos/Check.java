@@ -18,7 +18,7 @@ final class Check<W> {
     private static final int SHOWN = 5;
 
     private static final String EXCLUDE =
-            "advice: if a difference is intended, exclude it with ChaosScenario.ignoreField or ignoreObjects";
+            "if a difference is intended, exclude it with ChaosScenario.ignoreField or ignoreObjects";
 
     private final String name;
     private final ChaosScenario<W> scenario;

@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.ReplayCommand;
 import io.operatorlib.testing.internal.checks.ExternalDrift;
@@ -50,15 +51,18 @@ final class CheckSuite<W> {
 
     private final ChaosScenario<W> plain;
     private final Chaos chaos;
+
+    /** Whether the checks have what {@link Checks#V0_5} adds to them. */
     private final boolean strict;
+
     private final WholeLife<W> life;
     private final ChaosScenario<W> scenario;
     private final Supplier<Edits> judgedEdits;
 
-    /** @param strict whether the checks have what {@link Checks#V0_5} adds to them */
-    CheckSuite(ChaosScenario<W> given, Chaos settings, boolean strict) {
-        this.strict = strict;
-        this.plain = (strict ? makeStrict(given) : given).afterFixture((sim, cluster) -> {
+    CheckSuite(ChaosScenario<W> given, Chaos settings, CheckSet set) {
+        this.strict = set.includes(CheckSet.V0_5);
+        ChaosScenario<W> former = strict ? makeStrict(given) : given;
+        this.plain = (set.includes(CheckSet.V0_6) ? makeStricter(former) : former).afterFixture((sim, cluster) -> {
             cluster.collectGarbage();
             SimInternals.Unstable.external(sim).followCalls();
         });
@@ -76,6 +80,11 @@ final class CheckSuite<W> {
                     SimInternals.Unstable.makeStrict(sim);
                 })
                 .afterFixture((sim, cluster) -> cluster.server().makeStrict());
+    }
+
+    private static <W> ChaosScenario<W> makeStricter(ChaosScenario<W> given) {
+        return given.beforeFixture(sim -> SimInternals.Unstable.journal(sim).countAllActions())
+                .afterFixture((sim, cluster) -> ApiServerInternals.checkIngressClasses(cluster.server()));
     }
 
     /** The built-in resources that the operator writes, and of which the API server validates only the metadata. */

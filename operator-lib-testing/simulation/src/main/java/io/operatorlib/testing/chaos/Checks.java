@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * class GreetingChaosTest {
  *     @TestFactory
  *     Stream<DynamicTest> thePageShowsTheText() {
- *         return Checks.V0_5.tests(ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
+ *         return Checks.V0_6.tests(ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
  *                 .given(GREETING, "hello", new GreetingSpec("hello"))
  *                 .edit("another text", GREETING, "hello", spec -> new GreetingSpec("good morning"))
  *                 .eventually("the page shows the text", GreetingChaosTest::showsTheText));
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Checks {
     /** The checks of {@link Chaos}, and those of deletions, referenced objects, external systems and conversions. */
-    public static final Checks V0_4 = new Checks(/* strict= */ false);
+    public static final Checks V0_4 = new Checks(CheckSet.V0_4);
 
     /**
      * The checks of {@link #V0_4}, and rules that judge a single run by what Kubernetes would do with its objects. The API server
@@ -41,7 +41,16 @@ public final class Checks {
      * <p>{@code missedEvents} and {@code overtakingEdits} take a sample, unless {@link Chaos#every} or {@code
      * -Doperatorlib.sim.every} selects their runs.
      */
-    public static final Checks V0_5 = new Checks(/* strict= */ true);
+    public static final Checks V0_5 = new Checks(CheckSet.V0_5);
+
+    /**
+     * The checks of {@link #V0_5}, and the rules {@code missingReferences}, {@code failedJobs} and {@code deletedJobs}.
+     *
+     * <p>The checks also see an action that makes no call through {@code SimPorts}, such as a command in a pod, if the operator has other
+     * actions that do. The API server refuses an empty {@code ingressClassName}, and a new Ingress whose class differs from its annotation
+     * {@code kubernetes.io/ingress.class}.
+     */
+    public static final Checks V0_6 = new Checks(CheckSet.V0_6);
 
     /** As many random runs as a {@link ChaosTest} has. */
     private static final int SEEDS = 20;
@@ -51,11 +60,10 @@ public final class Checks {
 
     private static final Logger LOG = LoggerFactory.getLogger(Checks.class);
 
-    /** Whether the set has what {@link #V0_5} adds. */
-    private final boolean strict;
+    private final CheckSet set;
 
-    private Checks(boolean strict) {
-        this.strict = strict;
+    private Checks(CheckSet set) {
+        this.set = set;
     }
 
     /**
@@ -64,25 +72,26 @@ public final class Checks {
      * @throws ChaosFailure if the scenario fails without any fault
      */
     public Stream<DynamicTest> tests(ChaosScenario<?> scenario) {
-        return tests(scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, strict ? SAMPLED_SEEDS : SEEDS)));
+        int seeds = set.includes(CheckSet.V0_5) ? SAMPLED_SEEDS : SEEDS;
+        return tests(scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, seeds)));
     }
 
     /** The same with other settings, such as {@code Chaos.of(5).every(4)} for five random runs and a quarter of the others. */
     public Stream<DynamicTest> tests(ChaosScenario<?> scenario, Chaos settings) {
         String testClass = ReplayCommand.findTestClass();
-        var suite = new CheckSuite<>(scenario, settings, strict);
+        var suite = new CheckSuite<>(scenario, settings, set);
         suite.listUnvalidated()
                 .forEach(resource -> LOG.info("not validated scenario={} resource={}", scenario, resource));
-        Optional<RuleName> replayedRule = RuleName.findReplayed(scenario.name());
+        Optional<RuleName> replayedRule = RuleName.findReplayed(scenario.name()).filter(RuleName.listIn(set)::contains);
         Optional<CheckName> replayedCheck = CheckName.findReplayed(scenario.name());
         var prepared = new LinkedHashMap<Enum<?>, CheckSuite.Prepared>();
-        if (strict && replayedCheck.isEmpty()) {
+        if (replayedCheck.isEmpty()) {
             replayedRule
                     .map(List::of)
-                    .orElse(List.of(RuleName.values()))
+                    .orElse(RuleName.listIn(set))
                     .forEach(rule -> prepared.put(rule, suite.prepare(rule)));
         }
-        if (!strict || replayedRule.isEmpty()) {
+        if (replayedRule.isEmpty()) {
             replayedCheck
                     .map(List::of)
                     .orElse(List.of(CheckName.values()))

@@ -119,7 +119,7 @@ final class FinalDeletion<W> {
             }
         });
         readExternal(sim).made().stream()
-                .filter(value -> expected.removed().contains(ObjectId.namePattern(value.toString())))
+                .filter(value -> expected.removed().contains(ObjectId.namePattern(value.identify())))
                 .findFirst()
                 .ifPresent(value -> problems.add("an external system still has " + value));
         scenario.unmet(world).stream()
@@ -195,8 +195,8 @@ final class FinalDeletion<W> {
             }
         });
         ExternalView left = readExternal(sim);
-        left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.toString())));
-        left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.toString())));
+        left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.identify())));
+        left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.identify())));
         return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes(), cleanup);
     }
 }

@@ -6,10 +6,12 @@ import io.operatorlib.testing.internal.rules.Edits;
 import io.operatorlib.testing.internal.rules.Endpoints;
 import io.operatorlib.testing.internal.rules.IgnoredFields;
 import io.operatorlib.testing.internal.rules.ImmutableFields;
+import io.operatorlib.testing.internal.rules.InterruptedJobs;
 import io.operatorlib.testing.internal.rules.Judge;
 import io.operatorlib.testing.internal.rules.Links;
 import io.operatorlib.testing.internal.rules.LostStatus;
 import io.operatorlib.testing.internal.rules.LostValues;
+import io.operatorlib.testing.internal.rules.MissingReferences;
 import io.operatorlib.testing.internal.rules.MountedFiles;
 import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
 import io.operatorlib.testing.internal.rules.RepeatedEdits;
@@ -20,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The checks that {@link Checks#V0_5} adds, each of which judges single runs. Users write their names, so these never change. */
+/** The checks that {@link Checks#V0_5} and later sets add, each of which judges single runs. Users write their names, so these never change. */
 enum RuleName {
     LOST_VALUES("it applies to every scenario"),
     LINKS("the operator makes no Ingress and no disruption budget"),
@@ -32,13 +34,27 @@ enum RuleName {
     LOST_STATUS("the operator runs no Job and no action"),
     REGENERATED_SECRETS("the operator makes no Secret for a pod or an external system"),
     BUSY_OBJECTS("it needs SimulatedKind.busyFor"),
-    REPEATED_EDITS("it needs an object that AdmissionWebhook.edits changes");
+    REPEATED_EDITS("it needs an object that AdmissionWebhook.edits changes"),
+    MISSING_REFERENCES("the operator reads no other object of the setup", CheckSet.V0_6),
+    FAILED_JOBS("the setup and the edits start no Job, or no pod runs; add SimulatedWorkloads", CheckSet.V0_6),
+    DELETED_JOBS(FAILED_JOBS.whyNone, CheckSet.V0_6);
 
     /** Why a scenario can have no trials. */
     final String whyNone;
 
+    private final CheckSet since;
+
     RuleName(String whyNone) {
+        this(whyNone, CheckSet.V0_5);
+    }
+
+    RuleName(String whyNone, CheckSet since) {
         this.whyNone = whyNone;
+        this.since = since;
+    }
+
+    static List<RuleName> listIn(CheckSet set) {
+        return Stream.of(values()).filter(rule -> set.includes(rule.since)).toList();
     }
 
     List<Trial> deriveTrials(Survey survey, Edits edits, Judge judge) {
@@ -54,6 +70,9 @@ enum RuleName {
             case REGENERATED_SECRETS -> RegeneratedSecrets.trials(survey, judge);
             case BUSY_OBJECTS -> BusyObjects.trials(survey, judge);
             case REPEATED_EDITS -> RepeatedEdits.trials(survey, judge);
+            case MISSING_REFERENCES -> MissingReferences.trials(survey, judge);
+            case FAILED_JOBS -> InterruptedJobs.failing(survey, judge);
+            case DELETED_JOBS -> InterruptedJobs.deleted(survey, judge);
         };
     }
 

@@ -51,6 +51,7 @@ final class ScenarioRun<W> implements AutoCloseable {
     private Duration begin = Duration.ZERO;
     private Supplier<PolledState> polled = () -> PolledState.NONE;
     private boolean deleted;
+    private boolean converged;
 
     /** Whether an expectation was false at some time, so that its truth says something about the operator. */
     private boolean awaited;
@@ -367,9 +368,17 @@ final class ScenarioRun<W> implements AutoCloseable {
     private String describe(Sim sim, W world) {
         boolean busy = sim.elapsed().minus(lastChangeAt).compareTo(Stage.SETTLED) < 0;
         var unmet = scenario.unmet(world);
+        var forbidden = scenario.cluster(world).roleUse().forbidden();
+        boolean hasErrors =
+                !SimInternals.Unstable.journal(sim).errors().describe("").isEmpty();
+        boolean neverWorked = !converged && !hasErrors && scenario.wholeLife().isEmpty();
         return (unmet.isEmpty() ? "" : "not true: " + String.join("; ", unmet) + "\n")
-                + ClusterDiagnosis.of(scenario.cluster(world))
-                + (busy
+                + ClusterDiagnosis.of(scenario.cluster(world), neverWorked)
+                + (forbidden.isEmpty()
+                        ? ""
+                        : "advice: the operator's roles do not allow " + forbidden
+                                + ". For generated roles, declare the kind with Controller.owns, or the verb with ControllerOptions.plansMay\n")
+                + (busy && !hasErrors
                         ? "advice: objects still change. If that needs more time, call ChaosScenario.convergesWithin\n"
                         : "");
     }
@@ -386,6 +395,7 @@ final class ScenarioRun<W> implements AutoCloseable {
             awaited |= !met;
             return met;
         });
+        converged = true;
         rememberPasswords();
     }
 

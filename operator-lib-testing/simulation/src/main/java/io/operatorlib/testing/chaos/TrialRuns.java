@@ -140,13 +140,10 @@ final class TrialRuns<W> {
             subjects.add(
                     "whether the resource works in " + reported + " of the runs, which passed only by a condition");
         }
-        if (!missing.isEmpty()) {
-            subjects.add("the " + set.noun() + "s "
-                    + missing.stream()
-                            .map(why -> why.substring(0, why.indexOf(':')))
-                            .distinct()
-                            .map(kind -> played.contains(kind) ? kind + " in part" : kind)
-                            .toList());
+        for (String why : missing) {
+            String kind = why.substring(0, why.indexOf(':'));
+            subjects.add(
+                    (played.contains(kind) ? "a run of " : "") + kind + " (" + why.substring(kind.length() + 2) + ")");
         }
         if (stride > 1) {
             subjects.add("the runs outside the sample of 1 in " + stride);
@@ -256,7 +253,7 @@ final class TrialRuns<W> {
             text.add("  timeline, for a browser: " + timeline(one, message, log));
             events = events.isEmpty() ? events(run) : events;
         }
-        text.add("advice: " + set.advice());
+        text.add(set.wayOut());
         return new ChaosFailure(String.join("\n", text) + events);
     }
 

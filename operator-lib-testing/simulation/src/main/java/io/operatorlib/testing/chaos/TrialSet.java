@@ -28,14 +28,14 @@ import java.util.stream.Stream;
  *
  * @param noun what a trial adds to the scenario
  * @param preposition stands between "failed" and the name of a source
- * @param advice how to switch a source off
+ * @param wayOut how to switch a source off
  * @param delay what a trial may add to the time of a change
  * @param whyUnfit why the scenario cannot have this check at all
  */
 record TrialSet(
         String noun,
         String preposition,
-        String advice,
+        String wayOut,
         Duration delay,
         Function<Survey, Optional<String>> whyUnfit,
         List<Source> sources) {
@@ -96,7 +96,7 @@ record TrialSet(
                                 .toList(),
                         source.whyNone())
                 : source);
-        return new TrialSet(noun, preposition, advice, delay, whyUnfit, all);
+        return new TrialSet(noun, preposition, wayOut, delay, whyUnfit, all);
     }
 
     private static Source source(Neighbour kind) {

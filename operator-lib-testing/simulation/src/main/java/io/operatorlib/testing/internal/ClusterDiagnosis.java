@@ -1,8 +1,10 @@
 package io.operatorlib.testing.internal;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.apiserver.ServedKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +22,13 @@ public final class ClusterDiagnosis {
         return (kind.group().isEmpty() ? "/api/" : "/apis/") + kind.apiVersion() + "/" + kind.plural();
     }
 
-    /** Lines about the custom resources, and about claims that wait for a controller which the cluster lacks. */
+    /** Lines about the custom resources, and about a claim for which they wait although the cluster lacks its controllers. */
     public static String of(SimCluster cluster) {
+        return of(cluster, /* neverWorked= */ false);
+    }
+
+    /** @param neverWorked whether the setup has not converged, and no error explains that. An expectation may then wait for a claim too */
+    public static String of(SimCluster cluster, boolean neverWorked) {
         var resources = new ArrayList<String>();
         for (ServedKind kind : cluster.server().served()) {
             if (kind.custom() && kind.version().equals(kind.storageVersion())) {
@@ -37,11 +44,20 @@ public final class ClusterDiagnosis {
         if (cluster.list("/apis/storage.k8s.io/v1/storageclasses").isEmpty()) {
             cluster.list("/api/v1/persistentvolumeclaims").stream()
                     .filter(claim -> !Json.text(claim, "status", "phase").equals("Bound"))
+                    .filter(claim -> isAwaited(cluster, claim, resources, neverWorked))
                     .findFirst()
                     .ifPresent(claim -> text.append("advice: nothing binds or releases the PersistentVolumeClaim "
                             + Json.key(claim) + ". Call SimulatedStorage.addTo(cluster) in the scenario's setup\n"));
         }
         return text.toString();
+    }
+
+    /** Simulated pods do not wait for their claims, so an unbound claim alone explains nothing. */
+    private static boolean isAwaited(
+            SimCluster cluster, JsonObject claim, List<String> resources, boolean neverWorked) {
+        ResourceKey key = Json.key(claim);
+        return resources.stream().anyMatch(resource -> Json.deleting(claim) || resource.contains(" " + key.name()))
+                || (neverWorked && !SimInternals.isByWorkloads(cluster, "persistentvolumeclaims", key));
     }
 
     private static String conditions(JsonObject object) {

@@ -6,6 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the name of the read, or the poll
  * @param path such as {@code Account.roles[]}; the order of a list does not count
+ * @param entry its key, if the answer is a map; otherwise empty
  */
-public record ExternalValue(String source, String path, String text) {
+public record ExternalValue(String source, String path, String text, String entry) {
+    /** The name that {@code SimulatedKind} gives a listing. */
+    private static final Pattern LISTING = Pattern.compile("list (.+) of \\S+");
+
     /** What {@code ChaosScenario.ignoreField} calls external state. */
     public static final String RESOURCE = "polls";
 
@@ -24,8 +31,19 @@ public record ExternalValue(String source, String path, String text) {
     /** Takes records, maps and collections apart. Any other object is one value. */
     public static Set<ExternalValue> listAll(String source, String root, @Nullable Object answer) {
         var values = new LinkedHashSet<ExternalValue>();
-        flatten(source, root, answer, values, DEEPEST);
+        if (answer instanceof Map<?, ?> map) {
+            map.forEach((key, item) ->
+                    listEntry(source, root, String.valueOf(key), item).forEach(values::add));
+        } else {
+            flatten(source, root, answer, values, DEEPEST);
+        }
         return values;
+    }
+
+    private static Stream<ExternalValue> listEntry(String source, String root, String key, @Nullable Object item) {
+        var values = new LinkedHashSet<ExternalValue>();
+        flatten(source, root + "." + key, item, values, DEEPEST - 1);
+        return values.stream().map(value -> new ExternalValue(source, value.path, value.text, key));
     }
 
     private static void flatten(
@@ -44,7 +62,7 @@ public record ExternalValue(String source, String path, String text) {
                 flatten(source, path + "." + component.getName(), read(component, value), values, depth - 1);
             }
         } else {
-            values.add(new ExternalValue(source, path, value.toString()));
+            values.add(new ExternalValue(source, path, value.toString(), ""));
         }
     }
 
@@ -68,8 +86,21 @@ public record ExternalValue(String source, String path, String text) {
         return "ChaosScenario.ignoreField(\"" + RESOURCE + "\", \"" + field + "\")";
     }
 
+    /** A text that differs for different values. */
+    public String identify() {
+        return path + " = " + text + " in \"" + source + "\"";
+    }
+
+    /** For example {@code the bucket photos (quota = 5)}. */
     @Override
     public String toString() {
-        return path + " = " + text + " in \"" + source + "\"";
+        String prefix = source + "." + entry;
+        if (entry.isEmpty() || !path.startsWith(prefix)) {
+            return identify();
+        }
+        String field = path.substring(prefix.length()).replaceFirst("^[.]", "");
+        String value = entry + " (" + (field.isEmpty() ? "" : field + " = ") + text + ")";
+        Matcher listing = LISTING.matcher(source);
+        return listing.matches() ? "the " + listing.group(1) + " " + value : value + " in \"" + source + "\"";
     }
 }

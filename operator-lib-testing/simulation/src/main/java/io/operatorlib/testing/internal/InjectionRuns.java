@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -328,14 +327,10 @@ public final class InjectionRuns {
                 .map(one -> journal.stepOf(one.number()))
                 .filter(step -> !step.isEmpty())
                 .ifPresent(step -> lines.add("plan step: " + step));
-        var message = journal.errors().addTo(describe(e));
-        // the waiting threads of a run that does not converge are many, and tell the least
-        Predicate<String> aboutThread = line -> line.matches(" {2}\\S.*#\\d+ waits for .*");
-        message.stream().filter(aboutThread.negate()).forEach(line -> lines.add(line.replaceFirst("^ {2}", "")));
+        journal.errors().addTo(describe(e)).forEach(line -> lines.add(line.replaceFirst("^ {2}", "")));
         lines.addAll(journal.describeOmitted(faultFreeJournal));
         lines.addAll(journal.excerpt());
-        message.stream().filter(aboutThread).forEach(line -> lines.add(line.strip()));
-        return journal.generated().conceal(String.join("\n  ", lines));
+        return journal.generated().conceal(ThreadLines.moveToEnd(String.join("\n  ", lines)));
     }
 
     private static String describe(Throwable e) {

@@ -1,8 +1,10 @@
 package io.operatorlib.testing.internal;
 
 import io.operatorlib.internal.engine.attempt.FailureCauses;
+import io.operatorlib.internal.engine.markers.RecordChanges;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -69,8 +71,16 @@ public final class Journal {
     private final List<Entry> entries = new ArrayList<>();
     private final List<Entry> effects = new ArrayList<>();
     private final List<String> actions = new ArrayList<>();
+
+    /** The effects on external systems, and each action until it has one. */
+    private final List<Entry> calls = new ArrayList<>();
+
+    /** The last action of each resource. */
+    private final Map<String, Entry> running = new HashMap<>();
+
     private final GeneratedValues generated = new GeneratedValues();
     private final OperatorErrors errors = new OperatorErrors(generated);
+    private boolean countsAllActions;
 
     /** What the operator has thrown, and what was refused. */
     public OperatorErrors errors() {
@@ -90,6 +100,10 @@ public final class Journal {
         entry.step = actor.step.isEmpty() ? "" : actor.step + " for " + actor.resource;
         entry.number = effects.size();
         entry.problem = "not sent";
+        if (external) {
+            calls.remove(running.remove(actor.resource));
+            calls.add(entry);
+        }
         return entry;
     }
 
@@ -97,10 +111,21 @@ public final class Journal {
         entries.add(new Entry(nanos, fault ? Type.FAULT : Type.NOTE, what));
     }
 
-    void addStep(String step) {
+    void addStep(String step, String resource) {
+        running.remove(resource);
         if (step.startsWith(FailureCauses.PERFORM)) {
             actions.add(step);
+            if (countsAllActions && !step.equals(FailureCauses.PERFORM + RecordChanges.NAME)) {
+                var action = new Entry(0, Type.EXTERNAL, shorten(step));
+                running.put(resource, action);
+                calls.add(action);
+            }
         }
+    }
+
+    /** Lets {@link #listCalls} have actions beside the calls to external systems. */
+    public void countAllActions() {
+        countsAllActions = true;
     }
 
     /** The external actions that plans have begun so far, whatever their handlers have called. */
@@ -118,12 +143,21 @@ public final class Journal {
         return effect > size() ? "" : shorten(effects.get(effect - 1).step);
     }
 
-    /** The successful calls to external systems so far. */
-    public List<String> externalEffects() {
-        return effects.stream()
-                .filter(entry -> entry.type == Type.EXTERNAL && entry.problem.isEmpty())
+    /**
+     * The successful calls to external systems so far. A handler can run a command, or call a fake without telling the simulation, so an
+     * action without such a call counts too. Without {@link #countAllActions}, it counts only if the operator has made no call at all.
+     */
+    public List<String> listCalls() {
+        List<String> made = calls.stream()
+                .filter(entry -> entry.problem.isEmpty())
                 .map(entry -> generated.conceal(entry.what))
                 .toList();
+        return made.isEmpty() && !countsAllActions ? actions() : made;
+    }
+
+    /** Whether {@link #listCalls} has only actions, and would drop them at the first call to an external system. */
+    public boolean hasOnlyActions() {
+        return !countsAllActions && calls.stream().noneMatch(entry -> entry.problem.isEmpty());
     }
 
     /** The most frequent effects after that many, with their numbers. */

@@ -103,7 +103,7 @@ final class SimScheduler implements Scheduler, StepListener {
     public void stepBegins(String resource, String step) {
         kernel.current().resource = resource;
         kernel.current().step = step;
-        kernel.journal().addStep(step);
+        kernel.journal().addStep(step, resource);
         if (process.isOperator()) {
             kernel.journal().errors().addStep(step);
         }

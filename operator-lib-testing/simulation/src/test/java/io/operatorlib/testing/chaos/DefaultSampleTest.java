@@ -46,8 +46,8 @@ class DefaultSampleTest {
                 .controller(controller);
     }
 
-    private static String summarize(CheckName check, Chaos settings, boolean strict) {
-        return ((CheckSuite.Applies) new CheckSuite<>(QUOTAS, settings, strict).prepare(check))
+    private static String summarize(CheckName check, Chaos settings, CheckSet set) {
+        return ((CheckSuite.Applies) new CheckSuite<>(QUOTAS, settings, set).prepare(check))
                 .test()
                 .get();
     }
@@ -65,7 +65,7 @@ class DefaultSampleTest {
     @Slow
     @Test
     void aSampleNamesTheCommandForAllRuns() {
-        assertThat(summarize(CheckName.MISSED_EVENTS, Chaos.of(1), /* strict= */ true))
+        assertThat(summarize(CheckName.MISSED_EVENTS, Chaos.of(1), CheckSet.V0_5))
                 .startsWith("60 faults")
                 .endsWith("for all runs: mvn test -Dtest=DefaultSampleTest -Doperatorlib.sim.every=1");
     }
@@ -74,15 +74,15 @@ class DefaultSampleTest {
     @ParameterizedTest
     @EnumSource(names = {"MISSED_EVENTS", "OVERTAKING_EDITS"})
     void aTestCanAskForAllRuns(CheckName check) {
-        String all = summarize(check, Chaos.of(1).every(1), /* strict= */ true);
+        String all = summarize(check, Chaos.of(1).every(1), CheckSet.V0_5);
 
-        assertThat(all).isEqualTo(summarize(check, Chaos.of(1), /* strict= */ false));
-        assertThat(summarize(check, Chaos.of(1), /* strict= */ true)).doesNotStartWith(all);
+        assertThat(all).isEqualTo(summarize(check, Chaos.of(1), CheckSet.V0_4));
+        assertThat(summarize(check, Chaos.of(1), CheckSet.V0_5)).doesNotStartWith(all);
     }
 
     @Test
     void aWrittenKindWithoutValidationIsNamed() {
-        assertThat(new CheckSuite<>(QUOTAS, Chaos.of(1), /* strict= */ true).listUnvalidated())
+        assertThat(new CheckSuite<>(QUOTAS, Chaos.of(1), CheckSet.V0_5).listUnvalidated())
                 .containsExactly("resourcequotas");
     }
 }

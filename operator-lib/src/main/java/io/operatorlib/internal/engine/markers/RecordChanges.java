@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param changes a null value removes its key
  */
 public record RecordChanges(Map<String, @Nullable String> changes, boolean prunes) implements PruningAction {
+    public static final String NAME = "the recording of the external objects";
+
     @Override
     public String toString() {
-        return "the recording of the external objects";
+        return NAME;
     }
 }

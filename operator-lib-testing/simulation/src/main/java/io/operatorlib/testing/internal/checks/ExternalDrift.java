@@ -178,7 +178,7 @@ public final class ExternalDrift {
                                     text -> "the operator "
                                             + (rests ? "neither repairs nor reports " : "tries in vain to repair ")
                                             + cause + ": " + text
-                                            + "\nadvice: let the poll show each external thing, and decide by its answer instead of a status or a remembered value"));
+                                            + "\nadvice: do not decide by a status or a remembered value. Apply each external object in every plan, or decide by a poll that shows it"));
         }
     }
 }

@@ -20,20 +20,27 @@ public final class References {
         var trials = new ArrayList<Trial>();
         Phase usual = survey.phases().get(0);
         for (Dependencies.Reference one : survey.dependencies().references()) {
-            trials.add(new Trial(one.id() + " is created after the resources", stage -> createLate(stage, one, usual)));
-            trials.add(new Trial(one.id() + " is deleted, and created again", stage -> replace(stage, one, usual)));
+            trials.add(new Trial(one.id() + " is created after the resources", stage -> {
+                removeAtFirst(stage, one);
+                createAfterPause(stage, one, usual);
+            }));
+            trials.add(new Trial(one.id() + " is deleted, and created again", stage -> {
+                removeLater(stage, one);
+                createAfterPause(stage, one, usual);
+            }));
         }
         return trials;
     }
 
-    private static void replace(Stage stage, Dependencies.Reference reference, Phase usual) {
+    /** Runs the setup, and then deletes a referenced object. */
+    public static void removeLater(Stage stage, Dependencies.Reference reference) {
         stage.setUp();
         stage.leaveScenario();
         stage.beginDeletion(List.of(reference.id()), "Background");
-        createAfterPause(stage, reference, usual);
     }
 
-    private static void createLate(Stage stage, Dependencies.Reference reference, Phase usual) {
+    /** Lets the operator see the setup without a referenced object. */
+    public static void removeAtFirst(Stage stage, Dependencies.Reference reference) {
         stage.leaveScenario();
         stage.sim.pass(Stage.STARTUP);
         var partition = new ApiFault.Partition();
@@ -42,7 +49,6 @@ public final class References {
         stage.beginDeletion(List.of(reference.id()), "Background");
         stage.sim.crash();
         stage.sim.end(partition);
-        createAfterPause(stage, reference, usual);
     }
 
     private static void createAfterPause(Stage stage, Dependencies.Reference reference, Phase usual) {

@@ -32,8 +32,7 @@ final class ExternalLeaks {
         this.edits = edits;
         this.resources = stage.history.resources();
         Journal journal = SimInternals.Unstable.journal(stage.sim);
-        // a handler can call a fake without telling the simulation
-        this.calls = journal.externalEffects().isEmpty() ? journal::actions : journal::externalEffects;
+        this.calls = journal.hasOnlyActions() ? journal::actions : journal::listCalls;
         this.before = calls.get();
         this.hasFinalizer = resources.stream()
                 .flatMap(id -> stage.history.get(id).stream())

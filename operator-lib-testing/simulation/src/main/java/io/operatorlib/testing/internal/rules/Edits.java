@@ -27,15 +27,18 @@ import java.util.stream.Stream;
  * An edit runs once for all rules, and again only for a rule that has found something. Safe for use by several threads.
  */
 public final class Edits {
-    /** @param subject the path of the changed field, or the name of the scenario's edit */
-    record Edit(String subject, boolean ofField) {
+    /**
+     * @param subject the path of the changed field, or the name of the scenario's edit
+     * @param make does not wait
+     */
+    record Edit(String subject, boolean ofField, Phase start, Consumer<Stage> make) {
         @Override
         public String toString() {
             return ofField ? "an edit of " + subject : "the edit \"" + subject + "\"";
         }
     }
 
-    private record Planned(Edit edit, String description, Phase start, Consumer<Stage> make) {}
+    private record Planned(Edit edit, String description) {}
 
     private final List<Planned> planned = new ArrayList<>();
     private final Map<String, Reaction> known = new ConcurrentHashMap<>();
@@ -56,22 +59,25 @@ public final class Edits {
             }
         }
         for (int i = 1; i < phases.size(); i++) {
-            var edit = new Edit(phases.get(i).lastEdit(), /* ofField= */ false);
-            planned.add(new Planned(edit, edit.toString(), phases.get(i - 1), stage -> {
-                stage.scenario.edit(edit.subject());
-                stage.scenario.converge();
-            }));
+            String name = phases.get(i).lastEdit();
+            var edit = new Edit(name, /* ofField= */ false, phases.get(i - 1), stage -> stage.scenario.edit(name));
+            planned.add(new Planned(edit, edit.toString()));
         }
     }
 
     private void planField(Phase phase, ObjectKey id, String field, JsonObject spec) {
         String description = "in " + id + ", " + field + " is changed: " + Json.diff(phase.spec(id), spec);
-        planned.add(new Planned(new Edit(field, /* ofField= */ true), description, phase, stage -> {
-            stage.leaveScenario();
-            if (!stage.setSpec(id, spec, field + " is changed")) {
-                throw new Trial.Impossible("the API server refuses the edit of " + field);
-            }
-        }));
+        var edit = new Edit(
+                field,
+                /* ofField= */ true,
+                phase,
+                stage -> {
+                    stage.leaveScenario();
+                    if (!stage.setSpec(id, spec, field + " is changed")) {
+                        throw new Trial.Impossible("the API server refuses the edit of " + field);
+                    }
+                });
+        planned.add(new Planned(edit, description));
     }
 
     private static Map<String, JsonElement> changeFields(Phase phase, ObjectKey id) {
@@ -88,7 +94,7 @@ public final class Edits {
     List<Trial> trials(
             Judge judge, BiPredicate<Edit, Phase> selected, BiFunction<Edit, Reaction, Stream<Violation>> rule) {
         return planned.stream()
-                .filter(one -> selected.test(one.edit(), one.start()))
+                .filter(one -> selected.test(one.edit(), one.edit().start()))
                 .map(one -> new Trial(
                         one.description(),
                         stage -> play(stage, one, judge, reaction -> rule.apply(one.edit(), reaction))))
@@ -100,9 +106,12 @@ public final class Edits {
         if (earlier != null && judge.describeFirst(rule.apply(earlier)).isEmpty()) {
             return;
         }
-        stage.playUntil(one.start());
+        stage.playUntil(one.edit().start());
         Supplier<Reaction> reaction = Reaction.record(stage);
-        one.make().accept(stage);
+        one.edit().make().accept(stage);
+        if (!one.edit().ofField()) {
+            stage.scenario.converge();
+        }
         stage.awaitRest(Stage.SETTLED);
         known.put(one.description(), reaction.get());
         judge.awaitNone(stage, () -> rule.apply(reaction.get()));

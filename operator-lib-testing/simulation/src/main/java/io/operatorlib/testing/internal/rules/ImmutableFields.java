@@ -14,13 +14,14 @@ public final class ImmutableFields {
 
     private static Stream<Violation> check(Edits.Edit edit, Reaction reaction) {
         return reaction.immutable().stream()
-                .map(
-                        reason -> new Violation(
-                                edit.subject(),
-                                "the schema allows " + edit
-                                        + ", but Kubernetes refuses it for ever, and with it each later change of the child: "
-                                        + reason,
-                                "keep the value out of the child's immutable field, make your field immutable, or replace a child that holds no data."
-                                        + " A claim can grow only once it is bound: add SimulatedStorage.addTo(cluster) to the setup"));
+                .map(reason -> new Violation(
+                        edit.subject(),
+                        "the schema allows " + edit
+                                + ", but Kubernetes refuses it for ever, and with it each later change of the child: "
+                                + reason,
+                        "keep the value out of the child's immutable field, make your field immutable, or replace a child that holds no data"
+                                + (reason.startsWith("PersistentVolumeClaim ")
+                                        ? ". A claim can grow only once it is bound: add SimulatedStorage.addTo(cluster) to the setup"
+                                        : "")));
     }
 }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.History;
 import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.RestartAdvice;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class MountedFiles {
                         .flatMap(MountedFiles::listMounted)
                         .findAny()
                         .isPresent(),
-                MountedFiles::check);
+                (edit, reaction) -> check(edit, reaction, judge));
     }
 
     private static Stream<PodTemplates.Source> listMounted(Map.Entry<ObjectKey, JsonObject> pod) {
@@ -28,16 +29,23 @@ public final class MountedFiles {
                 .flatMap(volume -> PodTemplates.findSources(pod.getKey().namespace(), volume));
     }
 
-    private static Stream<Violation> check(Edits.Edit edit, Reaction reaction) {
+    private static Stream<Violation> check(Edits.Edit edit, Reaction reaction, Judge judge) {
         return PodTemplates.in(reaction.before()).entrySet().stream()
                 .filter(pod -> !reaction.isReported() && !reaction.restarts(pod.getKey()))
                 .flatMap(pod -> listMounted(pod)
                         .filter(source -> reaction.changes().stream().anyMatch(change -> changesFile(change, source)))
+                        // the advice takes further runs
+                        .filter(source -> !judge.isExempt(Violation.formatSubject(source.id())))
                         .map(source -> new Violation(
                                 source.id(),
                                 edit + " changes a file of " + source.id() + " and restarts no pod of " + pod.getKey()
                                         + ", so a program that reads the file at its start keeps the old settings",
-                                "put Resources.contentHash of that object into an annotation of the pod template")));
+                                RestartAdvice.find(
+                                        reaction.scenario(),
+                                        edit.start(),
+                                        edit.make(),
+                                        reaction.after(),
+                                        pod.getKey()::equals))));
     }
 
     private static boolean changesFile(History.Change change, PodTemplates.Source source) {

@@ -7,6 +7,7 @@ import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.trials.History;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.ScenarioSteps;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Work;
 import java.util.ArrayList;
@@ -17,11 +18,18 @@ import java.util.function.Supplier;
 /**
  * What has followed a user's step.
  *
+ * @param scenario for further runs
  * @param changes by anybody, in order
  * @param acted whether the operator has run an action, or changed an external system
  * @param immutable the API server's reasons for the writes that it still refuses because of an immutable field
  */
-record Reaction(Phase before, Phase after, List<History.Change> changes, boolean acted, List<String> immutable) {
+record Reaction(
+        ScenarioSteps scenario,
+        Phase before,
+        Phase after,
+        List<History.Change> changes,
+        boolean acted,
+        List<String> immutable) {
     /** Begins to record, and returns a function that gives the reaction so far. */
     static Supplier<Reaction> record(Stage stage) {
         Phase before = Phase.of(stage);
@@ -35,6 +43,7 @@ record Reaction(Phase before, Phase after, List<History.Change> changes, boolean
             boolean acted = journal.actions().size() > actions
                     || !now.work().calls().equals(before.work().calls());
             return new Reaction(
+                    stage.scenario,
                     before,
                     now,
                     List.copyOf(changes),

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -192,6 +193,11 @@ public final class Stage {
 
     /** Lets the operator see a resource for the first time when the edits of a phase are made, and it has this spec. */
     public void startFresh(Phase phase, ObjectKey resource, JsonObject spec) {
+        startFresh(phase, fresh -> requireInjected(setSpec(resource, spec, "the spec is edited")));
+    }
+
+    /** The same with any further edit, which must not wait. */
+    void startFresh(Phase phase, Consumer<Stage> edit) {
         leaveScenario();
         sim.pass(STARTUP);
         var partition = new ApiFault.Partition();
@@ -199,7 +205,7 @@ public final class Stage {
         history.beginSetup();
         scenario.beginSetup();
         phase.edits().forEach(scenario::edit);
-        requireInjected(setSpec(resource, spec, "the spec is edited"));
+        edit.accept(this);
         sim.crash();
         sim.end(partition);
         awaitRest(SETTLED);

@@ -1,7 +1,6 @@
 package io.operatorlib.testing.internal.trials;
 
 import io.operatorlib.testing.SimInternals;
-import io.operatorlib.testing.internal.Journal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,9 +15,7 @@ import java.util.function.Predicate;
 public record Work(List<ObjectKey> created, List<String> calls) {
     /** The work since the beginning of a run. */
     public static Work of(Stage stage) {
-        Journal journal = SimInternals.Unstable.journal(stage.sim);
-        // a handler can call a fake without telling the simulation
-        List<String> calls = journal.externalEffects().isEmpty() ? journal.actions() : journal.externalEffects();
+        List<String> calls = SimInternals.Unstable.journal(stage.sim).listCalls();
         return new Work(
                 stage.history.created().stream()
                         .filter(id -> !stage.scenario.ignoresObject(id.resource(), id.name()))

@@ -1,10 +1,12 @@
 package io.operatorlib.testing.internal.users;
 
+import com.google.common.base.Suppliers;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.RestartAdvice;
 import io.operatorlib.testing.internal.trials.SimilarValues;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
@@ -13,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A user edits a setting that pods get as an environment variable. A container reads its variables only at its start, so the
@@ -71,12 +75,14 @@ public final class ChangedVariables {
             JsonObject edited = data.deepCopy();
             edited.addProperty(key, SimilarValues.changeData(reference.object(), key));
             var source = new Source(reference.id(), data, edited);
+            JsonObject patch = Json.with(new JsonObject(), "data", edited);
+            Consumer<Stage> edit = other -> other.api.patch(reference.id(), "", patch);
             if (listPods(stage, before).stream()
                             .anyMatch(
                                     pod -> describeOutdated(stage, pod, source).isPresent())
                     && !edited.equals(data)
-                    && stage.api.patch(reference.id(), "", Json.with(new JsonObject(), "data", edited))) {
-                awaitRestarts(stage, before, listPods(stage, before), now -> List.of(source));
+                    && stage.api.patch(reference.id(), "", patch)) {
+                awaitRestarts(stage, before, listPods(stage, before), edit, now -> List.of(source));
                 return;
             }
         }
@@ -107,11 +113,17 @@ public final class ChangedVariables {
         List<JsonObject> pods = listPods(stage, before);
         stage.scenario.edit(edit);
         stage.scenario.converge();
-        awaitRestarts(stage, before, pods, now -> findChanged(before, now));
+        awaitRestarts(stage, before, pods, other -> other.scenario.edit(edit), now -> findChanged(before, now));
     }
 
     private static void awaitRestarts(
-            Stage stage, Phase before, List<JsonObject> pods, Function<Phase, List<Source>> changed) {
+            Stage stage,
+            Phase before,
+            List<JsonObject> pods,
+            Consumer<Stage> edit,
+            Function<Phase, List<Source>> changed) {
+        Supplier<String> advice =
+                Suppliers.memoize(() -> RestartAdvice.find(stage.scenario, before, edit, Phase.of(stage), any -> true));
         stage.awaitNoProblem(() -> {
             Phase now = Phase.of(stage);
             Optional<String> outdated = changed.apply(now).stream()
@@ -120,7 +132,7 @@ public final class ChangedVariables {
             Optional<Phase.Report> report =
                     outdated.flatMap(any -> now.findNewReports(before).findFirst());
             report.ifPresent(pending -> stage.passByReporting(pending.summary()));
-            return outdated.filter(any -> report.isEmpty());
+            return outdated.filter(any -> report.isEmpty()).map(problem -> problem + "\nadvice: " + advice.get());
         });
     }
 
@@ -129,7 +141,6 @@ public final class ChangedVariables {
                 .find(Json.uid(pod))
                 .filter(id -> id.namespace().equals(source.id.namespace())
                         && Json.objects(pod, "spec", "containers").stream().anyMatch(source::changesVariableOf))
-                .map(id -> id + " keeps running with the old variables of " + source.id
-                        + "\nadvice: put Resources.contentHash of that object into an annotation of the pod template");
+                .map(id -> id + " keeps running with the old variables of " + source.id);
     }
 }

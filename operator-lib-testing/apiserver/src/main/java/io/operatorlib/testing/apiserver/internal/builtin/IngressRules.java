@@ -14,9 +14,12 @@ import java.util.function.BiConsumer;
 public final class IngressRules {
     private static final Path SPEC = Path.of("spec");
 
+    private static final String CLASS_ANNOTATION = "kubernetes.io/ingress.class";
+
     private IngressRules() {}
 
-    public static List<Cause> check(JsonObject ingress) {
+    /** @param comparesClasses whether the annotation must agree with the spec, as Kubernetes demands only of a new Ingress */
+    public static List<Cause> check(JsonObject ingress, boolean comparesClasses) {
         var checks = new Checks();
         JsonObject spec = Json.object(ingress, "spec");
         if (spec.has("defaultBackend")) {
@@ -29,6 +32,14 @@ public final class IngressRules {
         if (spec.has("ingressClassName")) {
             String name = Json.string(spec, "ingressClassName");
             checks.invalid(SPEC.child("ingressClassName"), name, Names.subdomain(name));
+            JsonObject annotations = Json.object(Json.object(ingress, "metadata"), "annotations");
+            String annotated = Json.string(annotations, CLASS_ANNOTATION);
+            if (comparesClasses && annotations.has(CLASS_ANNOTATION) && !annotated.equals(name)) {
+                checks.invalid(
+                        Path.of("annotations").child(CLASS_ANNOTATION),
+                        annotated,
+                        "differs from spec.ingressClassName");
+            }
         }
         return checks.causes();
     }

@@ -25,7 +25,7 @@ public final class ModelDecoder {
 
     /** Text fields for which the server distinguishes empty from absent, as they are pointers in Go. */
     private static final Set<String> POINTERS =
-            Set.of("storageClassName", "volumeAttributesClassName", "holderIdentity");
+            Set.of("storageClassName", "volumeAttributesClassName", "holderIdentity", "ingressClassName");
 
     /** Flags and numbers that are no pointers in Go, so that the server does not distinguish false or 0 from absent. */
     private static final Set<String> PLAIN = Set.of(

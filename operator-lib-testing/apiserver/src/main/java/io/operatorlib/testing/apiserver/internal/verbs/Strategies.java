@@ -3,6 +3,7 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
@@ -30,6 +31,9 @@ final class Strategies {
 
     volatile boolean strict;
 
+    /** Whether a strict server also checks the class of an Ingress as Kubernetes does. */
+    volatile boolean checksIngressClasses;
+
     Strategies(Store store, Identities identities) {
         this.store = store;
         this.identities = identities;
@@ -40,14 +44,22 @@ final class Strategies {
         return strict && kind.resource().equals("ingresses.networking.k8s.io");
     }
 
+    /** A server that does not check the class of an Ingress takes an empty one as absent. */
+    JsonObject dropEmptyIngressClass(ServedKind kind, JsonObject object) {
+        JsonObject spec = Json.object(object, "spec");
+        boolean drops =
+                !checksIngressClasses && !kind.custom() && new JsonPrimitive("").equals(spec.get("ingressClassName"));
+        return drops ? Json.with(object, "spec", Json.with(spec, "ingressClassName", (JsonElement) null)) : object;
+    }
+
     boolean validates(ServedKind kind) {
         return kind.custom() || isValidatedIngress(kind) || BuiltInValidation.covers(kind.kind());
     }
 
     /** Adds the errors of the rules that a server has only on request. */
-    List<Cause> addOptionalCauses(ServedKind kind, JsonObject object, List<Cause> causes) {
+    List<Cause> addOptionalCauses(ServedKind kind, JsonObject object, boolean isNew, List<Cause> causes) {
         return isValidatedIngress(kind)
-                ? Stream.concat(causes.stream(), IngressRules.check(object).stream())
+                ? Stream.concat(causes.stream(), IngressRules.check(object, isNew && checksIngressClasses).stream())
                         .toList()
                 : causes;
     }

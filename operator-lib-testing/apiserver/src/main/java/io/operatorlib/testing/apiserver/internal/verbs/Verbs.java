@@ -86,6 +86,10 @@ public final class Verbs {
         writes.strategies.strict = true;
     }
 
+    public void checkIngressClasses() {
+        writes.strategies.checksIngressClasses = true;
+    }
+
     public boolean validates(ServedKind kind) {
         return writes.strategies.validates(kind);
     }

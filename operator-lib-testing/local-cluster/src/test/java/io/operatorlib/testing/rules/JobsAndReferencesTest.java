@@ -1,0 +1,70 @@
+package io.operatorlib.testing.rules;
+
+import static io.operatorlib.testing.rules.Forums.FORUM;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.operatorlib.testing.chaos.Checks;
+import io.operatorlib.testing.rules.Forums.Bug;
+import io.operatorlib.testing.rules.Forums.Spec;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.LargeOnly;
+
+/** {@link Checks#V0_6} finds bugs that {@link Checks#V0_5} misses, and that set keeps its results. */
+@LargeOnly
+class JobsAndReferencesTest {
+    private static final List<String> ADDED = List.of("missingReferences", "failedJobs", "deletedJobs");
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            failedJobs        | FAILURE_IN_STATUS          | jobs/a-migration | after the cause had ended, and the operator does not create it again
+            failedJobs        | FAILURE_REMEMBERED         | jobs/a-migration | after the cause had ended, and the operator does not create it again
+            failedJobs        | FAILURE_NOT_REPORTED       | jobs/a-migration | has failed, and no condition and no Warning Event says so
+            failedJobs        | FAILURE_COUNTS_AS_END      | jobs/a-migration | has Ready=True, although jobs.batch default/a-migration has failed
+            deletedJobs       | CREATES_JOB_ONCE           | jobs/a-migration | does not create it again, so the resource waits for ever
+            deletedJobs       | MISSING_JOB_COUNTS_AS_DONE | jobs/a-migration | work that was never done counts as done
+            missingReferences | SILENT_WITHOUT_SECRET      | secrets/login    | secrets default/login is missing, and no condition
+            missingReferences | SECRET_NOT_NAMED           | secrets/login    | the Secret of the forum is missing
+            lostStatus        | COMMAND_IN_STATUS          | Perform Seed[]   | does that work again
+            lostStatus        | UNSEEN_CALL_IN_STATUS      | Perform Greet[]  | does that work again
+            """)
+    void aRuleFindsItsBugUnlessThatIsDeclared(String rule, Bug bug, String subject, String harm) throws Throwable {
+        assertThatThrownBy(() -> Shops.run(Checks.V0_6, rule, Forums.scenario(bug)))
+                .hasMessageContainingAll(
+                        harm, "scenario.exempt(\"" + rule + "\", \"" + subject + "\", reason)", "'forum/" + rule + "/");
+
+        Shops.run(Checks.V0_6, rule, Forums.scenario(bug).exempt(rule, subject, "intended"));
+    }
+
+    @TestFactory
+    List<DynamicTest> theCorrectOperatorPasses() {
+        var scenario = Forums.scenario(Bug.NONE).edit("upgrade", FORUM, "a", spec -> new Spec("2", spec.secret()));
+        List<DynamicTest> tests = Checks.V0_6
+                .tests(scenario)
+                .filter(test -> ADDED.contains(test.getDisplayName())
+                        || test.getDisplayName().equals("lostStatus"))
+                .toList();
+        assertThat(tests).hasSize(ADDED.size() + 1);
+        return tests;
+    }
+
+    @Test
+    void theFormerSetLacksTheAddedRules() {
+        assertThat(Checks.V0_5.tests(Forums.scenario(Bug.NONE)))
+                .map(DynamicTest::getDisplayName)
+                .contains("lateReferences")
+                .doesNotContainAnyElementsOf(ADDED);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COMMAND_IN_STATUS", "UNSEEN_CALL_IN_STATUS"})
+    void theFormerSetSeesNoActionBesideAnExternalCall(Bug bug) throws Throwable {
+        Shops.run(Checks.V0_5, "lostStatus", Forums.scenario(bug));
+    }
+}

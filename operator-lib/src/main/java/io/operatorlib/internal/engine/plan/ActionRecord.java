@@ -4,6 +4,7 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.Step;
 import io.operatorlib.internal.formats.CleanupRecords;
 import io.operatorlib.internal.kube.Remembered;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +12,8 @@ import java.util.Optional;
  * The record of {@link io.operatorlib.Plan#runOnce}: the value for which the action has last succeeded.
  *
  * <p><b>Guarantees.</b> An action that fails may still have had its effect. So before the action for another value begins, a second
- * remembered value notes the hash of that value. If the user then goes back to the recorded value, its action runs again.
+ * remembered value notes the hash of that value. If the user then goes back to the recorded value, its action runs again. The hash ends in
+ * the write that stores or forgets the value, because after that write no plan would remove it.
  */
 record ActionRecord(PlanRun<?, ?> run, Step.Remember value) {
 
@@ -21,20 +23,19 @@ record ActionRecord(PlanRun<?, ?> run, Step.Remember value) {
                 && read(begunKey()).map(hash()::equals).orElse(true);
     }
 
-    void begin() throws Exception {
+    void begin() {
         if (read(value.key()).isPresent() && !run.isStored(value)) {
-            store(run, new Step.Remember(begunKey(), hash()));
+            run.writeAtOnce(List.of(new Step.Remember(begunKey(), hash())));
         }
     }
 
-    void complete() throws Exception {
-        store(run, value);
-        if (precedesCleanup()) {
-            store(run, renewal());
-        }
-        if (read(begunKey()).isPresent()) {
-            store(run, new Step.Remember(begunKey(), null));
-        }
+    void complete() {
+        store(findValues());
+    }
+
+    /** Carries out a {@code forget} of the key. */
+    void forget() {
+        store(List.of(value));
     }
 
     /** The values that the success of the action is yet to store. */
@@ -52,8 +53,10 @@ record ActionRecord(PlanRun<?, ?> run, Step.Remember value) {
                 CleanupRecords.keyOfRenewal(value.key()), run.from().meta().uid());
     }
 
-    private static <S, T> void store(PlanRun<S, T> run, Step.Remember step) throws Exception {
-        run.write(run.objects().targets().describe(step), step, run.from());
+    private void store(List<Step.Remember> values) {
+        var steps = new ArrayList<>(values);
+        steps.add(new Step.Remember(begunKey(), null));
+        run.writeAtOnce(steps);
     }
 
     private Optional<String> read(String key) {

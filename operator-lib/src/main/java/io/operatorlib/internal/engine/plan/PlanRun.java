@@ -21,6 +21,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,7 +164,18 @@ public final class PlanRun<S, T> {
         }
     }
 
-    /** Stores several values in one write. A null value removes its key. */
+    /** Carries out several steps that store values in one write, under the name of the first. */
+    void writeAtOnce(List<Step.Remember> steps) {
+        String name = objects().targets().describe(steps.get(0));
+        var values = new LinkedHashMap<String, @Nullable String>();
+        steps.forEach(step -> values.put(step.key(), step.value()));
+        begin(name);
+        if (objects().memory().remember(attempt, values, from)) {
+            log.addEffect(name);
+        }
+    }
+
+    /** Stores several of the library's own values in one write. A null value removes its key. */
     void remember(String name, Map<String, @Nullable String> changes) {
         begin(name);
         if (objects().memory().rememberAll(attempt, changes, from)) {

@@ -82,7 +82,11 @@ record StatedStep<S, T>(PlanRun<S, T> run, Node node) implements StepRule {
             perform(name, action);
         } else if (node instanceof Node.Value value && !run.isStored(value.step())) {
             checkObservation("the value is not stored");
-            run.write(name, value.step(), run.from());
+            if (value.step().value() == null) {
+                new ActionRecord(run, value.step()).forget();
+            } else {
+                run.write(name, value.step(), run.from());
+            }
         }
         return Result.DONE;
     }

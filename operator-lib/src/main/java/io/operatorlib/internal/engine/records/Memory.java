@@ -20,6 +20,7 @@ import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.log.Loggers;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,20 +74,24 @@ public final class Memory {
 
     /** Stores a value, or removes it if it is null. Tells whether that changed something. */
     public boolean remember(ReconcileAttempt attempt, String key, @Nullable String value, Snapshot<?, ?> from) {
-        BooleanSupplier stored = () -> read(attempt, from).get(key).equals(Optional.ofNullable(value));
+        return remember(attempt, Collections.singletonMap(key, value), from);
+    }
+
+    /** The same for several values, in one write. */
+    public boolean remember(ReconcileAttempt attempt, Map<String, @Nullable String> values, Snapshot<?, ?> from) {
+        BooleanSupplier stored = () -> hasAll(attempt, values, from);
         if (stored.getAsBoolean()) {
             return false;
         }
-        var changes = new HashMap<String, @Nullable String>();
-        changes.put(key, value);
-        if (writesUid && from.meta().deleting() && read(attempt, from).get(key).isEmpty()) {
+        var changes = new HashMap<String, @Nullable String>(values);
+        RememberedValues known = read(attempt, from);
+        List<String> added = values.keySet().stream()
+                .filter(key -> values.get(key) != null && known.get(key).isEmpty())
+                .toList();
+        if (writesUid && from.meta().deleting() && !added.isEmpty()) {
             changes.put(
                     CleanupRecords.ADDED,
-                    read(attempt, from)
-                                    .get(CleanupRecords.ADDED)
-                                    .map(keys -> keys + ",")
-                                    .orElse("")
-                            + key);
+                    known.get(CleanupRecords.ADDED).map(keys -> keys + ",").orElse("") + String.join(",", added));
         }
         try {
             store(attempt, from, changes);
@@ -132,12 +137,16 @@ public final class Memory {
 
     /** Stores the library's own values in one write, and tells whether that changed something. A null value removes its key. */
     public boolean rememberAll(ReconcileAttempt attempt, Map<String, @Nullable String> changes, Snapshot<?, ?> from) {
-        Map<String, String> stored = read(attempt, from).values();
-        if (changes.entrySet().stream().allMatch(each -> Objects.equals(stored.get(each.getKey()), each.getValue()))) {
+        if (hasAll(attempt, changes, from)) {
             return false;
         }
         store(attempt, from, changes);
         return true;
+    }
+
+    private boolean hasAll(ReconcileAttempt attempt, Map<String, @Nullable String> values, Snapshot<?, ?> from) {
+        Map<String, String> stored = read(attempt, from).values();
+        return values.entrySet().stream().allMatch(each -> Objects.equals(stored.get(each.getKey()), each.getValue()));
     }
 
     /** Tells whether the managed fields name the operator. A backup tool restores them, whereas kubectl leaves them out of a copy. */

@@ -52,12 +52,12 @@
 {{- end }}
 
 {{- range $object := concat $objects $operator.clusterObjects }}
-{{- /* Argo CD takes all its options from one annotation, so a policy's own option must not hide those of the values */}}
+{{- /* Argo CD takes all its options from one annotation, and the first value of each. So a policy's own option precedes those of the values */}}
 {{- $key := "argocd.argoproj.io/sync-options" }}
 {{- $own := dig "metadata" "annotations" $key "" $object }}
 {{- $given := get ($.Values.annotations | default dict) $key }}
 {{- if and $own $given (hasPrefix "ValidatingAdmissionPolicy" $object.kind) }}
-{{- $_ := set $object.metadata.annotations $key (printf "%s,%s" $given $own | splitList "," | uniq | join ",") }}
+{{- $_ := set $object.metadata.annotations $key (printf "%s,%s" $own $given | splitList "," | uniq | join ",") }}
 {{- end }}
 {{- range $field, $value := pick $.Values "labels" "annotations" }}
 {{- if $value }}

@@ -200,13 +200,15 @@ final class HelmChartIT {
 
     @ParameterizedTest
     @MethodSource("helms")
-    void theSyncOptionsOfTheValuesAreJoinedWithThatOfAPolicy(Path helm) throws Exception {
-        String values = "{annotations: {argocd.argoproj.io/sync-options: Prune=false}}";
+    void theSyncOptionsOfTheValuesFollowThatOfAPolicy(Path helm) throws Exception {
+        // Argo CD takes the first value of an option
+        String values = "{annotations: {argocd.argoproj.io/sync-options: 'Prune=false,Delete=confirm'}}";
 
         assertThat(renderWithoutContents(helm, CHART, values))
                 .map(object -> Json.text(object, "metadata", "annotations", "argocd.argoproj.io/sync-options"))
-                .contains("Prune=false,Delete=false")
-                .doesNotContain("Delete=false");
+                .filteredOn(options -> options.contains("Delete=false"))
+                .hasSize(4)
+                .containsOnly("Delete=false,Prune=false,Delete=confirm");
     }
 
     @ParameterizedTest

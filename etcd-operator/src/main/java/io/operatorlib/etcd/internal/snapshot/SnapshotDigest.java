@@ -83,7 +83,9 @@ public final class SnapshotDigest {
             throw new SnapshotException(
                     Reason.Damaged,
                     what
-                            + " is cut, or is a copied database without the hash at the end of a snapshot; choose another one");
+                            + " is cut, or is a copied database without the hash at the end of a snapshot; choose another one."
+                            + " Only if it is a member's own database file, store it under a path that ends with /member/snap/db,"
+                            + " and name that file");
         }
         byte[] expected = copy().digest();
         if (!Arrays.equals(expected, held)) {

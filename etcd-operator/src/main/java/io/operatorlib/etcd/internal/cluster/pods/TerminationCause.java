@@ -40,6 +40,13 @@ final class TerminationCause {
     /** How etcd exits at a first start if no other member answers it, or if its flags name no other member. */
     private static final String NO_PEER = "cannot fetch cluster info from peer urls";
 
+    /** How etcd 3.6 exits if a release before 3.5.20 has recorded the promotion of members only in the v2 store. */
+    private static final String STALE_LEARNERS = "too many learner members";
+
+    private static final String STALE_LEARNERS_ADVICE =
+            ". After an upgrade from 3.5, set spec.version back to the last 3.5,"
+                    + " with spec.options.snapshotCount: 100. When that is rolled out, write to etcd 101 times, and upgrade again";
+
     private TerminationCause() {}
 
     /**
@@ -62,6 +69,7 @@ final class TerminationCause {
                 .flatMap(line -> cause(line).stream())
                 .findFirst()
                 .map(cause -> "etcd: " + cause.substring(0, Math.min(MAX_LENGTH, cause.length())))
+                .map(cause -> cause.contains(STALE_LEARNERS) ? cause + STALE_LEARNERS_ADVICE : cause)
                 .orElse(NO_CAUSES.contains(reason) ? "" : reason);
     }
 

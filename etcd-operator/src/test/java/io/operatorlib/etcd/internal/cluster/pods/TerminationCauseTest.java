@@ -41,6 +41,13 @@ class TerminationCauseTest {
     }
 
     @Test
+    void learnersThatAnOldReleaseHasLeftBehindComeWithTheWayOut() {
+        assertThat(TerminationCause.of(ended("{\"level\":\"fatal\",\"msg\":\"discovery failed\","
+                        + "\"error\":\"membership: too many learner members in cluster\"}")))
+                .contains("too many learner members", "spec.options.snapshotCount");
+    }
+
+    @Test
     void aKilledProcessGivesNoCause() {
         var usual = ended("{\"level\":\"info\",\"msg\":\"ready to serve client requests\"}\n");
         assertThat(TerminationCause.of(usual)).isEmpty();

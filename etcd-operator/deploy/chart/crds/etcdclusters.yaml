@@ -663,7 +663,7 @@ spec:
                     maxItems: 0
                   maxRequestBytes:
                     pattern: "^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?[0-9]{1,3}))?$"
-                    description: "Maximum size of a client request, from 1Ki to 16Mi. Default: 1.5Mi."
+                    description: "Maximum size of a client request, from 1Ki to 128Mi. Above 16Mi, backups and restores need more memory, and SettingsSafe is false. Default: 1.5Mi."
                     x-kubernetes-preserve-unknown-fields: true
                     not:
                       enum:

@@ -236,6 +236,7 @@ final class Site {
     /** Asks the member of a cluster with this number. */
     <T> T ask(String cluster, int member, Security security, Session<T> session) {
         var builder = Client.builder()
+                .maxInboundMessageSize(Integer.MAX_VALUE)
                 .target("dns:///"
                         + URI.create(admin.endpoints(cluster).get(member)).getAuthority());
         try {

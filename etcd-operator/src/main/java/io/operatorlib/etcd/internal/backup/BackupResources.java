@@ -23,7 +23,6 @@ import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.pods.Containers;
 import io.operatorlib.etcd.internal.cluster.pods.InheritedSettings;
 import io.operatorlib.etcd.internal.cluster.pods.PodOverrides;
-import io.operatorlib.etcd.internal.cluster.pods.ProgramResources;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -200,8 +199,8 @@ public final class BackupResources {
         var own = seen.spec().ownPod();
         var spec = pod(command, retention);
         spec.getContainers()
-                .forEach(program -> program.resources(Objects.requireNonNullElseGet(
-                        own.resources(), () -> ProgramResources.ofBackup(inherited.resources()))));
+                .forEach(program ->
+                        program.resources(Objects.requireNonNullElseGet(own.resources(), inherited::programResources)));
         var defaults = new V1ObjectMeta()
                 .labels(Labels.recommended(source.name(), "backup"))
                 .putAnnotationsItem(Containers.DEFAULT, CONTAINER);

@@ -5,6 +5,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.pods.JoinFlags;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
+import io.operatorlib.etcd.internal.cluster.pods.ProgramResources;
 import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
@@ -55,7 +56,8 @@ final class SettingsSafety {
                         checkStorage(databaseBytes),
                         checkAccess(),
                         checkPods(),
-                        checkQuota())
+                        checkQuota(),
+                        checkRequestSize())
                 .flatMap(Optional::stream)
                 .toList();
         String message = Stream.concat(risks.stream().map(Condition::message), describeDefaults().stream())
@@ -155,6 +157,19 @@ final class SettingsSafety {
                         false,
                         "SecretQuotaFull",
                         refusal + ". A lost or changed CA needs this Secret: raise the quota on Secrets"));
+    }
+
+    private Optional<Condition> checkRequestSize() {
+        return templates.stream()
+                .flatMap(template -> ProgramResources.findRaisedMemory(template.options()).stream())
+                .findFirst()
+                .map(memory -> Condition.of(
+                        TYPE,
+                        false,
+                        "LargeRequests",
+                        "spec.options.maxRequestBytes is above 16Mi: a large request delays all others, and can cause an"
+                                + " election. Backups and restores need up to " + memory
+                                + " of memory, which is their limit unless you set their pod.resources"));
     }
 
     private List<String> describeDefaults() {

@@ -17,8 +17,8 @@ final class WriteAheadLog {
     /** The highest byte of the length describes the padding. */
     private static final long LENGTH_BITS = -1L >>> Byte.SIZE;
 
-    /** The size of a whole file. */
-    private static final long LARGEST_RECORD = 64_000_000;
+    /** Twice the largest request that a cluster may accept. */
+    private static final long LARGEST_RECORD = 256 << 20;
 
     private static final int RECORD_TYPE = 1;
     private static final int RECORD_DATA = 3;

@@ -133,6 +133,16 @@ final class BackupPodsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"16Mi, 384Mi", "52428800, 2000Mi", "32Gi, 384Mi"})
+    void theProgramGetsMemoryForTheLargestRequestThatTheClusterAccepts(String request, String memory) {
+        var backup = new BackupFixture(withPod("{}")).cluster("{options: {maxRequestBytes: " + request + "}}");
+
+        assertThat(Codec.SHARED.encode(
+                        template(backup).getSpec().getContainers().get(0).getResources()))
+                .isEqualTo(Json.parse("{requests: {cpu: 50m, memory: 192Mi}, limits: {memory: " + memory + "}}"));
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             containers: [{name: proxy, image: p}]      | containers[proxy] would keep the Job from ending
             containers: [{name: snapshot, args: [a]}]  | containers[snapshot].args cannot be set

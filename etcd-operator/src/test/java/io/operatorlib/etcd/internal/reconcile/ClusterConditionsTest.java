@@ -73,6 +73,14 @@ final class ClusterConditionsTest {
         assertThat(cluster.reason("Ready")).isEqualTo("False MemberSilent");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"32Mi", "128Mi"})
+    void aClusterStartsWithALargeLimitOfRequests(String limit) {
+        var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':{'maxRequestBytes':'" + limit + "'}}");
+        assertThat(cluster.plan().steps()).isNotEmpty();
+        assertThat(cluster.reason("SpecAccepted")).isEqualTo("True Accepted");
+    }
+
     @Test
     void aTimeIsNoNumberOfRevisions() {
         var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':"
@@ -83,7 +91,13 @@ final class ClusterConditionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'quotaBackendBytes':5", "'quotaBackendBytes':'4Ki'", "'maxRequestBytes':'1Gi'"})
+    @ValueSource(
+            strings = {
+                "'quotaBackendBytes':5",
+                "'quotaBackendBytes':'4Ki'",
+                "'maxRequestBytes':'1Gi'",
+                "'maxRequestBytes':'129Mi'"
+            })
     void sizesThatEtcdCannotUseAreRefused(String option) {
         var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':{" + option + "}}");
         assertThat(cluster.plan().steps()).isEmpty();

@@ -29,6 +29,8 @@ class SettingsSafetyTest {
             'userSecret':'root','tls':{'clients':'Optional'}              | False UsersWithoutTls         | plain text
             'tls':{'clients':'Required','requireClientCertificate':false} | False ClientsNotAuthenticated | any client
             'tls':{'clients':'Required'}                                  | True Safe                     | no volumes
+            'options':{'maxRequestBytes':'50Mi'}                          | False LargeRequests           | 2000Mi
+            'options':{'maxRequestBytes':'16Mi'}                          | True Safe                     | any client
             'paused':false                                                | True Safe                     | any client
             'tls':{'clients':'Optional'}                                  | True Safe                     | any client
             'storage':{'persistent':{'size':'1Gi'}}                       | True Safe                     | autoCompactionMode

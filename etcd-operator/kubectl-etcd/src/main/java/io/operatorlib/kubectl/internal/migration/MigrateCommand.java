@@ -176,6 +176,9 @@ public final class MigrateCommand extends Subcommand {
             Stream.of(selectors.findRepulsion(), plan.findLackOfRoom(etcd.sizeBytes()))
                     .flatMap(Optional::stream)
                     .forEach(warning -> terminal.tell("warning: " + warning));
+            selectors
+                    .findSharedPolicies(plan.spec().at("pod.labels"))
+                    .forEach(warning -> terminal.tell("warning: " + warning));
             selectors.requireNarrowServices();
             new OperatorLogin(source, name, plan).require(etcd);
             var draft = objects.buildCluster(plan.spec(), NO_SNAPSHOT);
@@ -215,13 +218,24 @@ public final class MigrateCommand extends Subcommand {
     }
 
     /** Finds a mistake in the spec before the time for a snapshot is spent. */
-    private static void validate(Kubectl kubectl, Doc draft) {
+    private void validate(Kubectl kubectl, Doc draft) {
         try {
             kubectl.create(draft, "--dry-run=server");
         } catch (Failure e) {
             throw e.isRefusal() && !e.isForbidden()
                     ? new Failure(e.text() + "\nCorrect the new EtcdCluster with --spec or --to.")
                     : e;
+        }
+        var problems = new SpecBounds(draft.at("spec")).listProblems();
+        if (!problems.isEmpty()) {
+            throw new Failure(
+                    "the operator would refuse the new EtcdCluster:\n  spec." + String.join("\n  spec.", problems)
+                            + "\nCorrect it with --spec, in which null removes a field, as in '{options: {maxRequestBytes: null}}'.");
+        }
+        var unchecked = new SpecBounds(edits).listUnchecked();
+        if (dryRun && !unchecked.isEmpty()) {
+            terminal.tell("warning: only --rehearse shows whether the operator accepts " + String.join(", ", unchecked)
+                    + ".");
         }
     }
 

@@ -45,22 +45,34 @@ final class MigrationAdvice {
         var selector = kubectl.get("services", cluster.name() + "-client")
                 .at("spec.selector")
                 .without(Resources.GROUP + "/cluster-uid");
-        source.listServices().stream()
-                .filter(service -> !service.is("spec.clusterIP", "None"))
-                .forEach(service -> {
-                    lines.add("- If clients need the name " + service.name()
-                            + ", create this Service once the old one is gone:");
-                    lines.add("  "
-                            + objects.buildCore("Service", service.name())
-                                    .with("spec.selector", selector)
-                                    .with(
-                                            "spec.ports",
-                                            List.of(Doc.NONE
-                                                    .with("name", "client")
-                                                    .with("port", 2379))));
-                });
+        for (var service : source.listClientServices()) {
+            lines.add(
+                    "- If clients need the name " + service.name() + ", create this Service once the old one is gone:");
+            lines.add("  "
+                    + objects.buildCore("Service", service.name())
+                            .with("spec.selector", selector)
+                            .with(
+                                    "spec.ports",
+                                    List.of(Doc.NONE.with("name", "client").with("port", 2379))));
+            if (encrypted && !cluster.texts("spec.tls.extraNames").contains(service.name())) {
+                lines.add("  Clients verify that name, so "
+                        + (cluster.has("spec.tls.secrets.server")
+                                ? "the certificate in the Secret " + cluster.text("spec.tls.secrets.server")
+                                : "spec.tls.extraNames")
+                        + " needs those of these that they use: "
+                        + String.join(", ", MigrationPlan.listDnsNames(service, cluster.at("spec"))));
+            }
+        }
         lines.add("- Set up a backup of " + cluster.name()
                 + ". Keep its manifest in Git, and a copy of the Secrets that it names.");
+        var claims = source.listClaims();
+        if (!claims.isEmpty()) {
+            lines.add("- After you have removed " + source.name()
+                    + ", delete its claims by name, because a label may also select those of " + cluster.name() + ":");
+            lines.add("  "
+                    + kubectl.suggest(Stream.concat(Stream.of("delete", "pvc"), claims.stream())
+                            .toArray(String[]::new)));
+        }
         return String.join("\n", lines);
     }
 }

@@ -54,6 +54,11 @@ record MigrationObjects(Kubectl kubectl, SourceStatefulSet source, String name) 
         var pod = spec.at("pod")
                 .only("labels", "annotations", "imagePullSecrets", "ids")
                 .merge(Doc.NONE.with("labels", source.clientLabels()));
+        pod = new SpecBounds(spec)
+                .findSnapshotResources()
+                .map(own -> Doc.NONE.with("resources", own))
+                .map(pod::merge)
+                .orElse(pod);
         var placement = spec.at("scheduling").only("nodeSelector", "tolerations");
         var backup = spec.only("userSecret")
                 .with("cluster", FOLDER)

@@ -30,13 +30,6 @@ final class MigrationPlan {
             "election-timeout",
             "electionTimeoutMillis");
 
-    /** Flags that name no file or address, and that the operator accepts for each version that can restore. */
-    private static final Pattern PORTABLE =
-            Pattern.compile("auth-token-ttl|bcrypt-cost|backend-batch-(interval|limit)|log-level|metrics"
-                    + "|grpc-keepalive-(interval|min-time|timeout)|max-(concurrent-streams|snapshots|wals)|cipher-suites|tls-(min|max)-version"
-                    + "|(experimental-)?(compaction-(batch-limit|sleep-interval)|corrupt-check-time|warning-apply-duration"
-                    + "|watch-progress-notify-interval)");
-
     /** Names and addresses, which the operator sets itself, and the settings that have their own method here. */
     private static final Pattern REPLACED =
             Pattern.compile("name|data-dir|initial-cluster(-state|-token)?|on-k8s|cluster-domain"
@@ -99,6 +92,7 @@ final class MigrationPlan {
         }
         spec = edits.exists() ? spec.merge(edits) : spec;
         mountTokenKey();
+        keepServiceNames();
         if (CANNOT_RESTORE.matcher(spec.text("version")).matches()) {
             throw new Failure("a restore needs etcd 3.5.10 or later, not " + spec.text("version")
                     + ". Choose a version, as in: --spec '{version: 3.5.35}'");
@@ -198,7 +192,7 @@ final class MigrationPlan {
             }
             if (NUMBERS.containsKey(flag) && value.matches("[1-9]\\d{0,17}")) {
                 spec = spec.with("options." + NUMBERS.get(flag), Long.parseLong(value));
-            } else if (PORTABLE.matcher(flag).matches()) {
+            } else if (SpecBounds.isPortable(flag)) {
                 spec = spec.with("options.flags." + flag, value);
             } else if (flag.equals("enable-v2") && settings.isOn(flag)) {
                 omitted.add(
@@ -257,6 +251,26 @@ final class MigrationPlan {
         spec = spec.with(
                 "pod.template.spec",
                 putItem(pod, "volumes", volume.with("secret.secretName", name + "-" + KEY_VOLUME)));
+    }
+
+    /** A Service with an old name can later lead to the new members. The user's own certificate would be refused without such a name. */
+    private void keepServiceNames() {
+        var names = source.listClientServices().stream()
+                .flatMap(service -> listDnsNames(service, spec).stream())
+                .toList();
+        if (spec.has("tls") && spec.text("tls.secrets.server").isEmpty() && !names.isEmpty()) {
+            spec = spec.with(
+                    "tls.extraNames",
+                    Stream.concat(spec.texts("tls.extraNames").stream(), names.stream())
+                            .distinct()
+                            .toList());
+        }
+    }
+
+    /** The names under which clients reach a Service. */
+    static List<String> listDnsNames(Doc service, Doc spec) {
+        String name = service.name() + "." + service.text("metadata.namespace");
+        return List.of(service.name(), name, name + ".svc", name + ".svc." + new SpecBounds(spec).readDomain());
     }
 
     /** Adds an item to a list, in place of one with the same name. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the selectors of the old etcd that would also match the new members.
@@ -73,7 +74,7 @@ record SourceSelectors(SourceStatefulSet source, String name) {
                 .pod()
                 .list("spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution")
                 .stream()
-                .filter(term -> matchesMembers(term.at("labelSelector")))
+                .filter(term -> matches(term.at("labelSelector"), memberLabels()))
                 .findFirst()
                 .map(term -> "the anti-affinity of the old pods also matches the new members, so they need nodes whose "
                         + term.text("topologyKey")
@@ -81,17 +82,54 @@ record SourceSelectors(SourceStatefulSet source, String name) {
                         + " --rehearse before you stop the applications.");
     }
 
-    private boolean matchesMembers(Doc selector) {
-        return selector.exists()
-                && memberLabels()
-                        .fields()
-                        .entrySet()
-                        .containsAll(selector.at("matchLabels").fields().entrySet())
-                && selector.list("matchExpressions").stream().allMatch(this::holdsForMembers);
+    /**
+     * A warning for each disruption budget and network policy of the old pods that would also apply to the new members.
+     *
+     * @param more the labels that the new spec gives them
+     */
+    List<String> findSharedPolicies(Doc more) {
+        var labels = more.exists() ? more.merge(memberLabels()) : memberLabels();
+        return Stream.concat(
+                        findShared(
+                                "poddisruptionbudgets",
+                                "spec.selector",
+                                labels,
+                                "Kubernetes evicts no pod that has two budgets, so drains would fail. Narrow its selector, or delete it"),
+                        findShared(
+                                "networkpolicies",
+                                "spec.podSelector",
+                                labels,
+                                "Unless a policy admits the operator, the backups and the other members, the cluster does not start."
+                                        + " Narrow its selector, or add such a policy"))
+                .toList();
     }
 
-    private boolean holdsForMembers(Doc expression) {
-        var value = memberLabels().field(expression.text("key"));
+    private Stream<String> findShared(String resource, String selector, Doc labels, String advice) {
+        try {
+            return source.kubectl().list(resource).stream()
+                    .filter(policy -> matches(policy.at(selector), source.pod().at("metadata.labels"))
+                            && matches(policy.at(selector), labels))
+                    .map(policy -> "the " + policy.text("kind") + " " + policy.name() + " also selects the members of "
+                            + name + ". " + advice + ".");
+        } catch (Failure e) {
+            if (!e.isForbidden()) {
+                throw e;
+            }
+            return Stream.of("you may not list " + resource + ", so check yourself that none selects the members of "
+                    + name + ".");
+        }
+    }
+
+    private static boolean matches(Doc selector, Doc labels) {
+        return selector.exists()
+                && labels.fields()
+                        .entrySet()
+                        .containsAll(selector.at("matchLabels").fields().entrySet())
+                && selector.list("matchExpressions").stream().allMatch(expression -> holds(expression, labels));
+    }
+
+    private static boolean holds(Doc expression, Doc labels) {
+        var value = labels.field(expression.text("key"));
         return switch (expression.text("operator")) {
             case "In" -> expression.list("values").contains(value);
             case "NotIn" -> !expression.list("values").contains(value);

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -161,6 +162,24 @@ record SourceStatefulSet(Kubectl kubectl, Doc object, List<Doc> pods, Doc contai
     List<Doc> listServices() {
         return kubectl.list("services").stream()
                 .filter(any -> selects(any.at("spec.selector"), pod().at("metadata.labels")))
+                .toList();
+    }
+
+    /** Those of the Services that are not headless. */
+    List<Doc> listClientServices() {
+        return listServices().stream()
+                .filter(service -> !service.is("spec.clusterIP", "None"))
+                .toList();
+    }
+
+    /** The names of the claims from the StatefulSet's templates, also of replicas that it had earlier. */
+    List<String> listClaims() {
+        return kubectl.list("persistentvolumeclaims").stream()
+                .filter(claim -> !claim.has("metadata.labels.etcd_node"))
+                .map(Doc::name)
+                .filter(claim -> object.list("spec.volumeClaimTemplates").stream()
+                        .anyMatch(template -> claim.matches(Pattern.quote(template.name() + "-" + name()) + "-\\d+")))
+                .sorted()
                 .toList();
     }
 

@@ -35,7 +35,7 @@ public final class FakeHost implements Host {
     public final List<List<String>> calls = new ArrayList<>();
 
     /** A pattern for the verb and the plural. */
-    String forbidden = "";
+    public String forbidden = "";
 
     /** Runs before and after each call of kubectl. */
     public Runnable aroundCall = () -> {};

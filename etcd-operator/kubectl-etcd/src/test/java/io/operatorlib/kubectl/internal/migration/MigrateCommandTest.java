@@ -43,6 +43,37 @@ class MigrateCommandTest {
     }
 
     @Test
+    void theLastCommandNamesOnlyTheClaimsOfTheStatefulSet() {
+        for (String claim : List.of("data-old-4", "data-old-archive-0", "data-older-0", "fresh-a")) {
+            host.add("persistentvolumeclaims/" + claim, "{metadata: {labels: {app: etcd}}}");
+        }
+        assertThat(host.expect(0, MIGRATE)).contains("kubectl delete pvc data-old-0 data-old-4 -n shop\napiVersion");
+    }
+
+    @Test
+    void budgetsAndPoliciesThatSelectBothClustersAreNamed() {
+        host.add(
+                "poddisruptionbudgets/wide",
+                "{kind: PodDisruptionBudget, spec: {selector: {matchLabels: {app: etcd}}}}");
+        host.add("poddisruptionbudgets/narrow", "{spec: {selector: {matchLabels: {release: old}}}}");
+        host.add("networkpolicies/of-both", """
+                {kind: NetworkPolicy, spec: {podSelector: {matchExpressions: [{key: app, operator: Exists}]}}}""");
+        host.add("networkpolicies/of-the-new", "{spec: {podSelector: {matchLabels: {etcd_cluster: fresh}}}}");
+
+        assertThat(host.expect(0, MIGRATE + " --dry-run"))
+                .contains("warning: the PodDisruptionBudget wide also", "warning: the NetworkPolicy of-both also")
+                .doesNotContain(" narrow also", "of-the-new");
+        assertThat(host.expect(0, MIGRATE + " --dry-run --spec {\"pod\":{\"labels\":{\"release\":\"old\"}}}"))
+                .contains(" narrow also");
+    }
+
+    @Test
+    void aUserWhoMayNotListPoliciesStillMigrates() {
+        host.forbidden = "get (networkpolicies|poddisruptionbudgets)";
+        assertThat(host.expect(0, MIGRATE)).contains("you may not list networkpolicies");
+    }
+
+    @Test
     @LargeOnly
     void afterCtrlCBeforeOrAfterAnyCallTheNextRunCompletes() {
         host.expect(0, MIGRATE);

@@ -151,8 +151,48 @@ class MigrationPlanTest {
         assertThat(host.expect(0, MIGRATE + " --tls-secret tls"))
                 .contains("https://old-0.peers:2379", "https://fresh-client");
 
-        assertThat(spec().at("tls")).isEqualTo(Doc.parse("{clients: Required, requireClientCertificate: true}"));
+        assertThat(spec().at("tls")).isEqualTo(Doc.parse("""
+                {clients: Required, requireClientCertificate: true,
+                 extraNames: [old, old.shop, old.shop.svc, old.shop.svc.cluster.local]}"""));
         assertThat(host.created).anyMatch(object -> object.is("spec.clientTlsSecret", "tls"));
+    }
+
+    @Test
+    void theOldNamesAreAddedToThoseOfTheUser() {
+        migrateWith("{tls: {clients: Required, clusterDomain: corp, extraNames: [etcd.example.com, old]}}");
+        assertThat(spec().texts("tls.extraNames"))
+                .containsExactly("etcd.example.com", "old", "old.shop", "old.shop.svc", "old.shop.svc.corp");
+    }
+
+    @Test
+    void theUsersOwnCertificateIsOnlyAdvisedToHaveTheOldNames() {
+        assertThat(migrateWith("{tls: {clients: Required, secrets: {server: mine, client: mine}}}"))
+                .contains("the certificate in the Secret mine needs", "old.shop.svc");
+        assertThat(spec().has("tls.extraNames")).isFalse();
+    }
+
+    @Test
+    void aLargeLimitOfRequestsIsCarriedOverAndTheSnapshotGetsMemoryForIt() {
+        old.configure("{args: ['--max-request-bytes=52428800']}");
+        host.expect(0, MIGRATE);
+        assertThat(spec().number("options.maxRequestBytes")).isEqualTo(50 << 20);
+        assertThat(host.created).anyMatch(object -> object.is("spec.pod.resources.limits.memory", "2000Mi"));
+    }
+
+    @Test
+    void aDryRunRefusesWhatTheOperatorWouldRefuse() {
+        old.configure("{args: ['--max-request-bytes=1073741824', '--log-level=WARN']}");
+        assertThat(host.expect(1, MIGRATE + " --dry-run"))
+                .contains("spec.options.maxRequestBytes must be", "spec.options.flags.log-level must be", "--spec");
+        migrateWith("{options: {maxRequestBytes: 128Mi, flags: {log-level: null}}}");
+    }
+
+    @Test
+    void aDryRunNamesTheEditsThatOnlyTheOperatorCanJudge() {
+        old.configure("{args: ['--auth-token=jwt,priv-key=/secrets/key.pem', '--log-level=warn']}");
+        assertThat(host.expect(0, MIGRATE + " --dry-run")).doesNotContain("only --rehearse");
+        assertThat(host.expect(0, MIGRATE + " --dry-run --spec {\"options\":{\"flags\":{\"cors\":\"*\"}}}"))
+                .contains("only --rehearse shows whether the operator accepts options.flags.cors.");
     }
 
     @Test
@@ -196,8 +236,8 @@ class MigrationPlanTest {
         }
     }
 
-    private void migrateWith(String edits) {
-        host.expect(0, List.of("migrate", "old", "--to", "fresh", "--spec", edits));
+    private String migrateWith(String edits) {
+        return host.expect(0, List.of("migrate", "old", "--to", "fresh", "--spec", edits));
     }
 
     private Doc spec() {

@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.operatorlib.Pods;
 import io.operatorlib.etcd.Scheduling;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterOptions;
 import io.operatorlib.etcd.internal.cluster.spec.PodSettings;
 import io.operatorlib.etcd.internal.cluster.spec.TemplateRules;
 import java.util.List;
@@ -24,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record InheritedSettings(
         @Nullable V1ResourceRequirements resources,
+        @Nullable ClusterOptions options,
         @Nullable Scheduling scheduling,
         @Nullable PodSettings pod,
         @Nullable Map<String, Object> legacy) {
 
     /** For endpoints that are not those of an EtcdCluster. */
-    public static final InheritedSettings NONE = new InheritedSettings(null, null, null, null);
+    public static final InheritedSettings NONE = new InheritedSettings(null, null, null, null, null);
 
     private static final Gson GSON = new Gson();
 
@@ -42,7 +44,12 @@ public record InheritedSettings(
 
     /** These settings for a cluster that has {@link PlatformIds}. */
     public InheritedSettings withPlatformIds() {
-        return new InheritedSettings(resources, scheduling, PlatformIds.addTo(settings()), legacy);
+        return new InheritedSettings(resources, options, scheduling, PlatformIds.addTo(settings()), legacy);
+    }
+
+    /** The resources of the snapshot program, unless the backup names its own. */
+    public V1ResourceRequirements programResources() {
+        return ProgramResources.ofBackup(resources, options == null ? null : options.plain());
     }
 
     private PodSettings settings() {

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.cluster.pods;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.operatorlib.Meta;
+import io.operatorlib.etcd.EtcdOptions;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.PodSettings;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
@@ -41,6 +42,7 @@ public interface InitialData {
             String mount,
             String dataDir,
             @Nullable V1ResourceRequirements resources,
+            @Nullable EtcdOptions options,
             @Nullable TlsSpec tls) {}
 
     /** Why the source in the spec is invalid, with what to do; empty if it is valid, or if there is none. */

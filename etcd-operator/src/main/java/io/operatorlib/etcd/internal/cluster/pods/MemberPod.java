@@ -191,6 +191,7 @@ public final class MemberPod {
                 DATA_MOUNT,
                 DATA_DIR,
                 template.resources(),
+                template.options(),
                 template.tls() == null || !template.encryptsClients()
                         ? null
                         : TlsSpec.of(template.tls().clients(), template.tls().secrets()));

@@ -35,7 +35,9 @@ public record ClusterOptions(
         @Nullable
         Quantity quotaBackendBytes,
 
-        @Description("Maximum size of a client request, from 1Ki to 16Mi. Default: 1.5Mi.") @Nullable
+        @Description("Maximum size of a client request, from 1Ki to 128Mi. Above 16Mi, backups and restores need more"
+                + " memory, and SettingsSafe is false. Default: 1.5Mi.")
+        @Nullable
         Quantity maxRequestBytes,
 
         @Description("Maximum number of operations in one transaction. Default: 128.")
@@ -114,7 +116,7 @@ public record ClusterOptions(
     }
 
     /** The options with numbers of bytes, as etcd's flags have them. */
-    EtcdOptions plain() {
+    public EtcdOptions plain() {
         return new EtcdOptions(
                 bytes(quotaBackendBytes),
                 bytes(maxRequestBytes),

@@ -31,7 +31,9 @@ public final class SpecCheck {
 
     private static final long SMALLEST_QUOTA = 16 << 20;
     private static final long SMALLEST_REQUEST = 1 << 10;
-    private static final long LARGEST_REQUEST = 16 << 20;
+
+    /** Above the 100 MiB of the largest public configurations, and below a mistyped unit. The plugin has the same bounds. */
+    public static final long LARGEST_REQUEST = 128 << 20;
 
     /** A quantity of bytes, as Kubernetes writes it. */
     public static final String QUANTITY = "^[0-9]+([.][0-9]+)?([KMGTP]i|[kMGTP])?$";

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.continuous.log;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.etcd.jetcd.api.Event;
+import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link SegmentWriter} has written. */
 public final class SegmentReader {
-    /** Far above the 1.5 MiB that etcd accepts by default, and the 10 MiB that it recommends at most. */
-    private static final int MAX_EVENT_BYTES = 32 << 20;
-
     private SegmentReader() {}
 
     /** The file is not the whole segment of its name. The message continues a sentence that begins with the file. */
@@ -62,7 +60,9 @@ public final class SegmentReader {
     private static LogEntry readChange(DataInputStream in) throws IOException {
         var seenAt = Instant.ofEpochMilli(in.readLong());
         int length = in.readInt();
-        require(length >= 0 && length <= MAX_EVENT_BYTES, "has an event of more than 32 MiB");
+        if (length < 0 || length > ValueLimits.responseBytes()) {
+            throw new DamagedException("has an event of " + length + " bytes. " + ValueLimits.ADVICE, null);
+        }
         return new LogEntry.Change(seenAt, Event.parseFrom(in.readNBytes(length)));
     }
 

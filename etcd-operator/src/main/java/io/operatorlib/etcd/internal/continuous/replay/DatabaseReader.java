@@ -14,9 +14,6 @@ import java.util.List;
 
 /** Reads all entries of a snapshot in their order, one page at a time. */
 final class DatabaseReader implements AutoCloseable {
-    /** Four values of 16 MiB. */
-    private static final int MAX_PAGE_BYTES = 64 << 20;
-
     private final RandomAccessFile file;
     private final int size;
     private final int buckets;
@@ -85,14 +82,10 @@ final class DatabaseReader implements AutoCloseable {
         var first = new Page(new byte[size], 0);
         file.seek((long) number * size);
         file.readFully(first.bytes());
-        long bytes = (first.furtherPages() + 1L) * size;
-        if ((first.type() != Page.BRANCH && first.type() != Page.LEAF)
-                || first.number() != number
-                || bytes < size
-                || bytes > MAX_PAGE_BYTES) {
+        if ((first.type() != Page.BRANCH && first.type() != Page.LEAF) || first.number() != number) {
             throw new ContentException("has a page " + number + " that is damaged");
         }
-        var whole = Arrays.copyOf(first.bytes(), (int) bytes);
+        var whole = Arrays.copyOf(first.bytes(), first.span(size));
         file.readFully(whole, size, whole.length - size);
         return new Page(whole, 0);
     }

@@ -17,6 +17,7 @@ import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,9 +42,6 @@ import org.jspecify.annotations.Nullable;
 final class GrpcWatch extends ClientCall.Listener<byte[]> implements Source.Changes {
     private static final int MAX_WAITING_BYTES = 2 << 20;
     private static final int PIECE_BYTES = 1 << 20;
-
-    /** The deletion of about 400,000 objects of Kubernetes. A segment holds no larger event. */
-    private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
     /** Collects responses, so that the reader does not wake for each write. */
     private static final Duration WAIT = Duration.ofMillis(20);
@@ -78,7 +76,7 @@ final class GrpcWatch extends ClientCall.Listener<byte[]> implements Source.Chan
         this.call = channel.newCall(
                 METHOD,
                 CallOptions.DEFAULT
-                        .withMaxInboundMessageSize(MAX_RESPONSE_BYTES)
+                        .withMaxInboundMessageSize(ValueLimits.responseBytes())
                         .withExecutor(MoreExecutors.directExecutor()));
         this.clusterId = clusterId;
         this.explain = explain;

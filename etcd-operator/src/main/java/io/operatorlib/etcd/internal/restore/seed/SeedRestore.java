@@ -205,7 +205,8 @@ public record SeedRestore(
     private V1Container own(String name, List<String> arguments, InitialData.Seed seed) {
         return BackupResources.program(name, image, arguments)
                 .resources(Objects.requireNonNullElseGet(
-                        source.ownPod().resources(), () -> ProgramResources.ofRestore(seed.resources())))
+                        source.ownPod().resources(),
+                        () -> ProgramResources.ofRestore(seed.resources(), seed.options())))
                 .addVolumeMountsItem(new V1VolumeMount().name(seed.dataVolume()).mountPath(seed.mount()));
     }
 

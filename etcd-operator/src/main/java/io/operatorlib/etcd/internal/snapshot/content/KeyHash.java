@@ -29,7 +29,7 @@ public final class KeyHash {
     /** The tag of the first field in a stored value, the key. */
     private static final int KEY_TAG = 0x0A;
 
-    // flags beside the length of a kept revision, which is below 2^27
+    // flags beside the length of a kept revision, which is below 2^28
     private static final int DELETION = 1 << 30;
     private static final int AFTER_COMPACTION = 1 << 29;
     private static final int CURRENT = 1 << 28;
@@ -117,7 +117,7 @@ public final class KeyHash {
         var leaf = new Page(page, 0);
         if (filled == tree.pageSize()) {
             KeyTree.check(leaf, (int) (inFile[next] >>> Integer.SIZE));
-            needed = KeyTree.leafBytes(leaf, tree.pageSize());
+            needed = leaf.span(tree.pageSize());
             if (needed > filled) {
                 page = page.length < needed ? Arrays.copyOf(page, needed) : page;
                 return;

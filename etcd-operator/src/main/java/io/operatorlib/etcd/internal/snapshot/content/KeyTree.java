@@ -16,9 +16,6 @@ public final class KeyTree {
     /** The bucket with all revisions of all keys. */
     static final String BUCKET = "key";
 
-    /** Larger than two values of the largest size that etcd can be told to accept in practice. */
-    static final int MAX_LEAF_BYTES = 64 << 20;
-
     /** Of a database without any key. */
     private static final long FIRST_REVISION = 1;
 
@@ -163,21 +160,13 @@ public final class KeyTree {
         int size = index.pageSize();
         var first = new Page(file.read((long) number * size, size), 0);
         check(first, number);
-        return first.furtherPages() == 0 ? first : new Page(file.read((long) number * size, leafBytes(first, size)), 0);
+        return first.furtherPages() == 0 ? first : new Page(file.read((long) number * size, first.span(size)), 0);
     }
 
     static void check(Page page, int number) {
         if (page.type() != Page.LEAF || page.number() != number) {
             throw new ContentException("has a page " + number + " that is not what others say it is");
         }
-    }
-
-    static int leafBytes(Page first, int pageSize) {
-        long size = (first.furtherPages() + 1L) * pageSize;
-        if (size < pageSize || size > MAX_LEAF_BYTES) {
-            throw new ContentException("has a page " + first.number() + " that spans " + size + " bytes");
-        }
-        return (int) size;
     }
 
     /** The revision of the last change in the snapshot. */

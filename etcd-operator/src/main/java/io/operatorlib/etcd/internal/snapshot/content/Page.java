@@ -65,6 +65,16 @@ public final class Page {
         return int32(12);
     }
 
+    /** The bytes of this page and its further ones. It throws if they do not fit into memory. */
+    public int span(int pageSize) {
+        long size = (furtherPages() + 1L) * pageSize;
+        if (size < pageSize || size > ValueLimits.pageBytes()) {
+            throw new ContentException(
+                    "has a page " + number() + " that spans " + size + " bytes. " + ValueLimits.ADVICE);
+        }
+        return (int) size;
+    }
+
     private static int element(int index) {
         return HEADER + index * ELEMENT;
     }

@@ -121,7 +121,7 @@ class ClientOutageTest {
     private static void runOutages(boolean hidesErrors) throws Throwable {
         var scenario = ChaosScenario.ofFixture("board", sim -> start(sim, hidesErrors), cluster -> cluster)
                 .given(BOARD, "news", new Spec("hello"));
-        Checks.V0_5
+        Checks.V0_6
                 .tests(scenario)
                 .filter(test -> test.getDisplayName().equals("outages"))
                 .findFirst()

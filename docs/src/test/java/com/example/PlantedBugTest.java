@@ -70,7 +70,7 @@ class PlantedBugTest {
     }
 
     private static void run(String check, Path folder) throws Throwable {
-        Checks.V0_5
+        Checks.V0_6
                 .tests(
                         scenario().fault(WebsiteFaultsTest.serviceIsDeleted()),
                         Chaos.of(5).into(folder))

@@ -26,7 +26,7 @@ class SettingChaosTest {
                         "the values are stored",
                         cluster -> cluster.get("/apis/example.com/v1/namespaces/default/settings/color").stream()
                                 .allMatch(setting -> SimCluster.holds(setting, "Ready")));
-        return Checks.V0_5.tests(
+        return Checks.V0_6.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(5));
     }
 }

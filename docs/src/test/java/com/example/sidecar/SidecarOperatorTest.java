@@ -152,7 +152,7 @@ class SidecarOperatorTest {
                         "the pod exists",
                         cluster -> cluster.get("/api/v1/namespaces/default/pods/web")
                                 .isPresent());
-        Checks.V0_5
+        Checks.V0_6
                 .tests(scenario)
                 .filter(test -> test.getDisplayName().equals("repeatedEdits"))
                 .findFirst()

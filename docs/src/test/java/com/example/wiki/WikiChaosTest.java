@@ -30,7 +30,7 @@ class WikiChaosTest {
                                 cluster.get("/apis/example.com/v1/namespaces/default/wikis/team")
                                         .orElseThrow(),
                                 "Ready"));
-        return Checks.V0_5.tests(
+        return Checks.V0_6.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

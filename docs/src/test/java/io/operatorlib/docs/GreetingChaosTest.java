@@ -36,7 +36,7 @@ class GreetingChaosTest {
                 .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
                 .edit("say hello", GREETING, "hello", spec -> new GreetingSpec("hello"))
                 .eventually("the page shows the text", GreetingChaosTest::showsTheText);
-        return Checks.V0_5.tests(scenario);
+        return Checks.V0_6.tests(scenario);
     }
     // endregion
 

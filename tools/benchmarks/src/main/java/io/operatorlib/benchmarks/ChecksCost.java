@@ -49,8 +49,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * Measures all of {@code Checks.V0_5} in a new JVM, for an operator with eight children, an external object and five edits.
- * With {@code -Dchecks=V0_4} it measures that set, and then also runs on the jars of 0.4.0.
+ * Measures all of {@code Checks.V0_6} in a new JVM, for an operator with eight children, an external object and five edits.
+ * With {@code -Dchecks=V0_5} or {@code V0_4} it measures that set, and then also runs on the jars of that release.
  */
 public final class ChecksCost {
     record Spec(String image, int replicas, String logLevel, String host, boolean metrics) {}
@@ -100,7 +100,11 @@ public final class ChecksCost {
                 .eventually(
                         "the shop is ready",
                         cluster -> SimCluster.holds(cluster.get(PATH).orElseThrow(), "Ready"));
-        Checks set = "V0_4".equals(System.getProperty("checks")) ? Checks.V0_4 : Checks.V0_5;
+        Checks set = switch (System.getProperty("checks", "")) {
+            case "V0_4" -> Checks.V0_4;
+            case "V0_5" -> Checks.V0_5;
+            default -> Checks.V0_6;
+        };
         for (DynamicTest test : set.tests(scenario).toList()) {
             double before = measureCpuSeconds();
             test.getExecutable().execute();

@@ -43,7 +43,7 @@ public final class Links {
                             .map(missing -> new Violation(
                                     child.getKey(),
                                     child.getKey() + " leads to " + missing + ", so its clients get an error",
-                                    "use the name of the Service, and its port instead of its targetPort"));
+                                    "name an existing Service, and the name or the port of an item in its spec.ports. A targetPort does not count"));
                 case BUDGETS -> checkBudget(stage, phase, child.getKey(), spec);
                 default -> Stream.empty();
             };

@@ -45,7 +45,8 @@ public final class SettingOperator {
     static Entry read(Observed<SettingSpec, SettingStatus> seen, PodClient pods) {
         List<V1Pod> found = seen.watched(V1Pod.class);
         if (found.isEmpty()) {
-            return new Entry("", "the pod is missing, or lacks the label example.com/settings");
+            return new Entry(
+                    "", "the pod " + seen.spec().pod() + " is missing, or lacks the label example.com/settings");
         }
         if (!Pods.isReady(found.get(0))) {
             String lastLine = pods.log(pod(seen), seen.spec().container(), 1);

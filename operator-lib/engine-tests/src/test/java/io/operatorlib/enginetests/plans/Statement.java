@@ -4,8 +4,10 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1DeploymentStatus;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1JobStatus;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
@@ -192,7 +194,7 @@ enum Statement {
                 set.getSpec().podManagementPolicy(size % 2 == 0 ? "Parallel" : "OrderedReady");
                 yield follow(plan, Rollout.of(seen, set).replaceable());
             }
-            case PLAIN_JOB -> plan.apply(buildJob(seen, "job-" + size)).prune();
+            case PLAIN_JOB -> applyPlainJob(seen, plan);
             case JOB -> follow(plan, Rollout.of(seen, buildJob(seen, "job")));
             case JOB_ONCE_PER ->
                 follow(plan, Rollout.of(seen, buildJob(seen, "job")).oncePer(text));
@@ -253,13 +255,22 @@ enum Statement {
     private static Plan<Status> patchImage(Observed<Spec, Status> seen, Plan<Status> plan) {
         var container = Map.of("name", "app", "image", "app:" + seen.spec().size());
         var patch = Map.of("spec", Map.of("template", Map.of("spec", Map.of("containers", List.of(container)))));
-        return seen.owned(V1Deployment.class).stream()
-                .findFirst()
-                .map(web -> plan.patchItems(web, patch)
-                        .waitUntil(
-                                web.getStatus() != null && web.getStatus().getReadyReplicas() != null,
-                                "a pod is ready"))
-                .orElseGet(() -> plan.create(buildDeployment(seen)).waitUntil(false, "a pod is ready"));
+        Optional<V1Deployment> live = seen.owned(V1Deployment.class).stream().findFirst();
+        boolean serves = live.map(V1Deployment::getStatus)
+                        .map(V1DeploymentStatus::getReadyReplicas)
+                        .orElse(0)
+                > 0;
+        return live.map(web -> plan.patchItems(web, patch))
+                .orElseGet(() -> plan.create(buildDeployment(seen)))
+                .condition(Condition.ready(serves, "Checked", ""));
+    }
+
+    private static Plan<Status> applyPlainJob(Observed<Spec, Status> seen, Plan<Status> plan) {
+        V1Job job = buildJob(seen, "job-" + seen.spec().size());
+        Optional<V1Job> live = seen.owned(V1Job.class, job.getMetadata().getName());
+        boolean done =
+                live.map(V1Job::getStatus).map(V1JobStatus::getCompletionTime).isPresent();
+        return plan.apply(job).prune().condition(Condition.ready(done, "Checked", ""));
     }
 
     private static Optional<V1ConfigMap> findMap(Observed<Spec, Status> seen) {

@@ -40,10 +40,11 @@ public final class Links {
                     listBackends(spec)
                             .flatMap(backend ->
                                     findMissing(stage, phase, child.getKey().namespace(), backend).stream())
-                            .map(missing -> new Violation(
-                                    child.getKey(),
-                                    child.getKey() + " leads to " + missing + ", so its clients get an error",
-                                    "name an existing Service, and the name or the port of an item in its spec.ports. A targetPort does not count"));
+                            .map(
+                                    missing -> new Violation(
+                                            child.getKey(),
+                                            child.getKey() + " leads to " + missing + ", so its clients get an error",
+                                            "name an existing Service, and the name or the port of an item in its spec.ports. A targetPort does not count"));
                 case BUDGETS -> checkBudget(stage, phase, child.getKey(), spec);
                 default -> Stream.empty();
             };

@@ -170,7 +170,8 @@ public final class AdmissionReviews {
                 : deny(
                         503,
                         "ServiceUnavailable",
-                        "this replica admits only " + webhook.kind() + ": try again after the operator's upgrade");
+                        "this replica admits only " + webhook.kind() + ": try again after the operator's upgrade."
+                                + " If this resource holds up that upgrade, apply the manifest of the previous release again, and then correct the resource");
     }
 
     private <S> JsonObject call(AdmissionPhase phase, AdmissionWebhook<S> webhook, JsonObject request) {

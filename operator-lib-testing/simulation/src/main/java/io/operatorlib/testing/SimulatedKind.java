@@ -91,7 +91,8 @@ public final class SimulatedKind<D> {
     /**
      * The same kind, whose system fills in what it chooses: the defaults of missing settings, an ID, or the state of a usable object.
      *
-     * @param stored gives the value that the system stores for a wanted one, at each creation and each update
+     * @param stored gives the value that the system stores for a wanted one, at each creation and each update. So for a kind that is
+     *     {@linkplain ExternalKind#identifiedBy identified by} its ID, fill in a constant, or choose the IDs in a client of your own
      */
     public SimulatedKind<D> fillsIn(UnaryOperator<D> stored) {
         return new SimulatedKind<>(sim, kind, system, delay, slowness, Objects.requireNonNull(stored));

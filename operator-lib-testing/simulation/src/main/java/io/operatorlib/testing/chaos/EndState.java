@@ -2,6 +2,7 @@ package io.operatorlib.testing.chaos;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.formats.DataRecords;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.kube.RememberedValues;
@@ -76,7 +77,7 @@ record EndState(
                             && !SimInternals.isByWorkloads(cluster, kind.resource(), key)) {
                         var id = new ObjectId(kind.group(), kind.resource(), key.namespace(), key.name(), 1);
                         Map<String, Value> fields = Flattener.simulated(id, object);
-                        fields.keySet().removeIf(path -> excluded.hasField(id.kind(), path));
+                        fields.keySet().removeIf(path -> excluded.hasField(id.kind(), path) || isRecordOfId(path));
                         objects.put(id, fields);
                         owners.put(id, owners(object));
                     }
@@ -95,6 +96,12 @@ record EndState(
         created.keySet().removeIf(excluded::hasObjectsOf);
         return new EndState(
                 new State(objects), created, recreated(cluster), history.passwords(), history.pods(), polled);
+    }
+
+    /** An external system chooses the IDs of its objects, as the API server chooses UIDs. */
+    private static boolean isRecordOfId(String path) {
+        String prefix = ANNOTATIONS + Remembered.PREFIX;
+        return path.startsWith(prefix) && DataRecords.isKeyOfId(path.substring(prefix.length()));
     }
 
     private static Map<String, Set<String>> recreated(SimCluster cluster) {

@@ -67,10 +67,10 @@ spec:
   variables:
     - name: reported
       expression: oldObject.?status.?conditions.orValue([]).filter(c, c.type == 'VolumesRetained')
-    # Operators before 0.2.0 do not report the condition.
+    # Operators before 0.2.0 do not report the condition. With the reason ClaimTerminating, no claim has an owner either.
     - name: applied
       expression: >-
-        size(variables.reported) > 0 ? variables.reported[0].status == 'True'
+        size(variables.reported) > 0 ? variables.reported[0].status == 'True' || variables.reported[0].reason == 'ClaimTerminating'
         : (oldObject.metadata.generation == 1 || oldObject.metadata.generation == oldObject.?status.?observedGeneration.orValue(0))
   validations:
     - expression: >-

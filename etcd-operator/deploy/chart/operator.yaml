@@ -656,7 +656,7 @@ optionalObjects:
       - name: reported
         expression: "oldObject.?status.?conditions.orValue([]).filter(c, c.type == 'VolumesRetained')"
       - name: applied
-        expression: "size(variables.reported) > 0 ? variables.reported[0].status == 'True' : (oldObject.metadata.generation == 1 || oldObject.metadata.generation == oldObject.?status.?observedGeneration.orValue(0))"
+        expression: "size(variables.reported) > 0 ? variables.reported[0].status == 'True' || variables.reported[0].reason == 'ClaimTerminating' : (oldObject.metadata.generation == 1 || oldObject.metadata.generation == oldObject.?status.?observedGeneration.orValue(0))"
       validations:
       - expression: "oldObject.spec.storage.persistent.?retention.orValue('') != 'Retain' || variables.applied || has(namespaceObject.metadata.deletionTimestamp)"
         message: "the operator has not applied the retention Retain yet, so the volumes would be deleted. Try again in a moment. If no operator runs, add --cascade=orphan, which keeps the volumes and the pods"

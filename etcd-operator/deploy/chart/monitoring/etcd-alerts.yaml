@@ -128,6 +128,16 @@ groups:
           summary: "The members of the etcd cluster {{ $labels.namespace }}/{{ $labels.name }} have different data"
           runbook_url: docs/etcd-operator/alerts.md#etcddatacorrupt
 
+      # It also fires with a desired size of 0, because the hibernation waits for new claims.
+      - alert: EtcdClaimTerminating
+        expr: |
+          max by (namespace, name) (etcd_cluster_claims_terminating) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Volume claims of the etcd cluster {{ $labels.namespace }}/{{ $labels.name }} were deleted, and go with their pods"
+          runbook_url: docs/etcd-operator/alerts.md#etcdclaimterminating
+
       - alert: EtcdCertificateExpiring
         expr: |
           max by (namespace, name) (etcd_cluster_certificate_expiry_timestamp_seconds) - time() < 14 * 86400

@@ -79,7 +79,9 @@ public enum Reason {
     /** The data of the members differs, and the operator cannot tell which is right, or may not replace the others. */
     DATA_DIFFERS("DataDiffers"),
     /** A member is being defragmented, and does not answer meanwhile. */
-    DEFRAGMENTING("Defragmenting");
+    DEFRAGMENTING("Defragmenting"),
+    /** The volume claims of members were deleted. These members are moved to new claims, and keep their pods until then. */
+    CLAIM_TERMINATING("ClaimTerminating");
 
     private final String code;
 

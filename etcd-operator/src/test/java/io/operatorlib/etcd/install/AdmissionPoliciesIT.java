@@ -142,6 +142,8 @@ final class AdmissionPoliciesIT {
                         + " lastTransitionTime: '2030-01-01T00:00:00Z'}]}";
         kubectl(report, condition).successful();
         assertThat(kubectl(delete).output()).contains("Forbidden");
+        kubectl(report, condition.replace("Any", "ClaimTerminating")).successful();
+        kubectl(delete).successful();
         kubectl(report, condition.replace("False", "True")).successful();
         kubectl("patch etcd/kept --type=merge", "--patch=spec: {size: 3}").successful();
         kubectl("delete etcd/kept").successful();

@@ -198,6 +198,15 @@ final class AlertRulesIT {
     private static List<Firing> all() {
         var all = new ArrayList<>(ofClusters());
         all.addAll(ofBackupsAndTheOperator());
+        // only a running pod keeps such a claim, so the cluster does not hibernate yet, whatever its desired size is
+        for (String size : List.of("3", "0")) {
+            all.add(new Firing(
+                    "EtcdClaimTerminating",
+                    CLUSTER,
+                    state("the size " + size)
+                            .cluster("etcd_cluster_claims_terminating", "1")
+                            .cluster("etcd_cluster_size_desired", size)));
+        }
         return all;
     }
 

@@ -42,6 +42,7 @@ final class ScrapedSeries {
                 .cluster("etcd_cluster_members{role='Voter',health='Silent'}", "0")
                 .cluster("etcd_cluster_members{role='Voter',health='Lost'}", "0")
                 .cluster("etcd_cluster_members_corrupt", "0")
+                .cluster("etcd_cluster_claims_terminating", "0")
                 .cluster("etcd_cluster_database_size_bytes", "79")
                 .cluster("etcd_cluster_quota_bytes", "100")
                 .cluster("etcd_cluster_alarms{alarm='NOSPACE'}", "0")

@@ -96,6 +96,24 @@ public final class ClusterState {
                                 && Json.text(claim, "spec", "storageClassName").equals(storageClass));
     }
 
+    /** The members whose claims were deleted, and still exist. */
+    List<String> onTerminatingClaims() {
+        return listed().stream()
+                .filter(name -> cluster.get(TestCluster.CLAIMS + "/" + name)
+                        .filter(claim -> !Json.text(claim, "metadata", "deletionTimestamp")
+                                .isEmpty())
+                        .isPresent())
+                .toList();
+    }
+
+    /** Tells whether the status is that of the present spec. */
+    boolean isObserved() {
+        return cluster.get(RESOURCE)
+                .filter(etcd -> Json.number(0, etcd, "status", "observedGeneration")
+                        == Json.number(0, etcd, "metadata", "generation"))
+                .isPresent();
+    }
+
     /** Tells whether all members run this release, and agree on its version. */
     boolean runs(EtcdRelease release) {
         return model.running(newest()).stream()

@@ -81,6 +81,13 @@ class EtcdChaosTest {
     }
 
     @Test
+    void aClusterWhoseClaimsAreDeletedLosesNoWrite() {
+        var chaos = seeds(8).faults(6).edits(3).over(Duration.ofMinutes(3));
+        System.out.println(chaos.play(EtcdScenarios.withDeletedClaims(role).quietFor(QUIET))
+                .line());
+    }
+
+    @Test
     void theReplacementOfCorruptMembersRecoversFromFaults() {
         var chaos = seeds(8).faults(5).edits(1).over(Duration.ofMinutes(2));
         System.out.println(

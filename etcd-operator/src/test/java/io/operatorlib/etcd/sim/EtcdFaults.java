@@ -9,6 +9,7 @@ import io.operatorlib.testing.chaos.Fault.Kind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** The faults of an etcd cluster: of its members, of the objects that it consists of, and of its spec. */
@@ -139,6 +140,18 @@ public final class EtcdFaults {
                 .destructive();
     }
 
+    /** The deletion of all claims in use, while no pod is about to be deleted. The pods stay. */
+    static Fault<TestCluster> allClaims() {
+        return Fault.<TestCluster>once("somebody deletes all claims", Kind.CONFIGURATION, (sim, cluster, choice) -> {
+                    if (cluster.size() > 0
+                            && cluster.isComplete()
+                            && cluster.state().isObserved()) {
+                        cluster.faults().deleteAllClaims();
+                    }
+                })
+                .destructive();
+    }
+
     /** A volume reverts to an older copy. If the member cannot run on it, an administrator deletes the claim later. */
     static Fault<TestCluster> anOlderVolume() {
         return Fault.<TestCluster>lasting("a volume is set back", Kind.PODS, (sim, cluster, choice) -> {
@@ -173,9 +186,13 @@ public final class EtcdFaults {
 
     /** A hibernation in the middle of other changes. */
     static Fault<TestCluster> hibernation() {
+        return hibernation(any -> true);
+    }
+
+    static Fault<TestCluster> hibernation(Predicate<TestCluster> allowed) {
         return Fault.<TestCluster>lasting("asleep", Kind.CONFIGURATION, (sim, cluster, choice) -> {
                     int awake = cluster.size();
-                    cluster.resize(0);
+                    cluster.resize(allowed.test(cluster) ? 0 : awake);
                     return () -> {
                         if (cluster.size() == 0) {
                             cluster.resize(awake);

@@ -4,6 +4,7 @@ import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Fault;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** The chaos scenarios of the operator on the model of etcd: the edits of users, and the possible faults. */
@@ -107,6 +108,46 @@ final class EtcdScenarios {
                 .fault(EtcdFaults.aNode())
                 .fault(EtcdFaults.hibernation())
                 .fault(eviction());
+    }
+
+    /**
+     * A cluster whose claims are all deleted, before edits, an upgrade and hibernations. No fault removes a pod, so nothing may be
+     * lost. No operator can heed a deletion that it has not seen yet, so the user edits only once the status names the claims.
+     */
+    static ChaosScenario<TestCluster> withDeletedClaims(InstallManifestRbac role) {
+        var scenario = ChaosScenario.ofFixture(
+                        "etcd-deleted-claims",
+                        sim -> new TestCluster(sim, role).withBudgets().withStorage(),
+                        TestCluster::kubernetes)
+                .setup((sim, cluster, choice) -> {
+                    cluster.createOnVolumes(sim.seed() % 2 == 0 ? 1 : 3);
+                    cluster.converges(cluster.size());
+                    cluster.faults().deleteAllClaims();
+                })
+                .destructiveEdit("size 1", onceWarned(cluster -> cluster.resize(1)))
+                .destructiveEdit("size 3", onceWarned(cluster -> cluster.resize(3)))
+                .destructiveEdit("version 3.7.3", onceWarned(cluster -> cluster.version("3.7.3")))
+                .destructiveEdit("an option", onceWarned(cluster -> cluster.editSpec("options", "{\"maxTxnOps\":256}")))
+                .eventually(
+                        DESIRED,
+                        cluster -> cluster.isComplete()
+                                && cluster.state().onTerminatingClaims().isEmpty());
+        return EtcdFaults.ofProcesses(scenario)
+                .fault(EtcdFaults.allClaims())
+                .fault(EtcdFaults.hibernation(EtcdScenarios::isWarned));
+    }
+
+    private static boolean isWarned(TestCluster cluster) {
+        return cluster.state().onTerminatingClaims().stream()
+                .allMatch(cluster.state().condition("ClaimsIntact")::contains);
+    }
+
+    private static Consumer<TestCluster> onceWarned(Consumer<TestCluster> edit) {
+        return cluster -> {
+            if (isWarned(cluster)) {
+                edit.accept(cluster);
+            }
+        };
     }
 
     /** A cluster of three or five in which the data of one member at a time changes, and etcd may notice it. */

@@ -137,12 +137,27 @@ final class InvariantChecks {
     private void checkPod(String name) {
         if (cluster.get(TestCluster.CLAIMS + "/" + name).isEmpty()) {
             model.violation("I13: the pod of the listed member " + name + " was deleted, and its data with it");
+        } else if (!hasStayingClaim(name) && !ended.contains(name) && !hasQuorumOnStayingClaims()) {
+            model.violation("I13: the pod of " + name + " was deleted, and with it a claim that the quorum needs");
         } else if (bootstrapRecord().isPresent()
                 && !bootstrapRecord().get().hasAnnotation("hibernating")
                 && !ended.contains(name)
                 && !rollouts.willDiffer(name)) {
             model.violation("I10: the pod of the listed member " + name + " was deleted without need");
         }
+    }
+
+    private boolean hasStayingClaim(String member) {
+        return cluster.get(TestCluster.CLAIMS + "/" + member)
+                .filter(claim ->
+                        Json.text(claim, "metadata", "deletionTimestamp").isEmpty())
+                .isPresent();
+    }
+
+    private boolean hasQuorumOnStayingClaims() {
+        var clusters = clusters();
+        var members = members(clusters.get(clusters.size() - 1));
+        return members.stream().filter(this::hasStayingClaim).count() > members.size() / 2;
     }
 
     // if the resource has been deleted meanwhile, its bootstrap record may be gone, too

@@ -6,6 +6,7 @@ import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import java.util.Set;
 
 /** Faults of single members: of their processes, pods, volumes and nodes. */
 public final class MemberFaults {
@@ -101,6 +102,13 @@ public final class MemberFaults {
     void deleteClaim(String member) {
         kubernetes.delete(TestCluster.CLAIMS + "/" + member);
         kubernetes.delete(TestCluster.PODS + "/" + member);
+    }
+
+    /** Somebody deletes the claims of all members, and leaves their pods. Returns the members. */
+    public Set<String> deleteAllClaims() {
+        var members = state.listed();
+        members.forEach(member -> kubernetes.delete(TestCluster.CLAIMS + "/" + member));
+        return members;
     }
 
     private void isRemoved(String name) {

@@ -29,13 +29,17 @@ final class Database implements AutoCloseable {
     final EtcdAdmin admin;
 
     Database(RealCluster cluster, String namespace, int size, String fields) throws Exception {
+        this(cluster, namespace, size, "{size: 1Gi}", fields);
+    }
+
+    Database(RealCluster cluster, String namespace, int size, String volumes, String fields) throws Exception {
         this.cluster = cluster;
         this.namespace = namespace;
         this.admin = cluster.namespace(namespace);
         teller.chapter(namespace);
         admin.apply("""
                     {apiVersion: etcd.database.coreos.com/v1, kind: EtcdCluster, metadata: {name: db},
-                     spec: {size: %d, version: %s, storage: {persistent: {size: 1Gi}}%s}}""".formatted(size, OnCluster.version(BuildOutput.file("etcd-operator")), fields));
+                     spec: {size: %d, version: %s, storage: {persistent: %s}%s}}""".formatted(size, OnCluster.version(BuildOutput.file("etcd-operator")), volumes, fields));
         await("it serves", () -> admin.healthy("db", size) && condition("Ready").startsWith("AllServing"));
     }
 

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.Measure;
 import io.operatorlib.Resource;
+import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
@@ -28,6 +29,7 @@ public final class ClusterGauges {
     static final String TROUBLED = "etcd.cluster.members.troubled";
     static final String PHASE = "etcd.cluster.phase";
     static final String CORRUPT = "etcd.cluster.members.corrupt";
+    static final String CLAIMS_TERMINATING = "etcd.cluster.claims.terminating";
     static final String OUTDATED = "etcd.cluster.members.outdated";
 
     /** In seconds since 1970, as Prometheus' own times. */
@@ -66,6 +68,8 @@ public final class ClusterGauges {
         measures.add(count(TROUBLED, status, member -> member.message() != null));
         var corrupt = Objects.requireNonNullElse(status.corruptMembers(), List.of());
         measures.add(Measure.of(CORRUPT, corrupt.size()));
+        measures.add(
+                Measure.of(CLAIMS_TERMINATING, Reason.CLAIM_TERMINATING.code().equals(status.reason())));
         var rollout = status.rollout();
         int voters = Objects.requireNonNullElse(status.voters(), 0);
         measures.add(Measure.of(OUTDATED, rollout == null ? 0 : voters - rollout.updated()));

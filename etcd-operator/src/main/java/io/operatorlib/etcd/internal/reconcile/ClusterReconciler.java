@@ -10,6 +10,7 @@ import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.steps.ClaimProtection;
 import io.operatorlib.etcd.internal.cluster.steps.Disruption;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.cluster.view.Extensions;
@@ -65,6 +66,9 @@ public final class ClusterReconciler {
                 state.issuesCertificates() ? CertificateIssuer.of(view).and(TokenKeySteps.of(view)) : Contribution.NONE;
         var contributions = new ArrayList<>(state.ask(view));
         contributions.add(certificates);
+        if (!(state instanceof Lifecycle.Observing)) {
+            contributions.add(ClaimProtection.of(view));
+        }
         var arbiter = new Arbiter(contributions, view.now());
         if (observesUploaders && arbiter.wouldDelay(Hold.Kind.UPLOAD)) {
             // its deadline runs only from the time at which nothing else is in the way

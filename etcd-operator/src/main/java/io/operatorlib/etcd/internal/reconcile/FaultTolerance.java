@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.reconcile;
 
 import io.operatorlib.Condition;
+import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
@@ -36,6 +37,15 @@ final class FaultTolerance {
         if (size < 3) {
             return Condition.of(TYPE, false, even ? "EvenSize" : "TooSmall", bySize + drains(spec, size));
         }
+        var claims = view.terminatingClaims();
+        if (claims.exist() && countHealthy(view) <= Quorum.of(claims.voters().size())) {
+            return Condition.of(
+                    TYPE,
+                    false,
+                    Reason.CLAIM_TERMINATING.code(),
+                    "these members lose their data with their pods, because their volume claims were deleted: "
+                            + String.join(", ", claims.members()));
+        }
         return placement
                 .flatMap(known -> known.crowd()
                         .map(crowd -> Condition.of(
@@ -43,19 +53,31 @@ final class FaultTolerance {
                                 false,
                                 crowd.zone() ? "SharedZone" : "SharedNode",
                                 (even ? bySize + ". " : "") + describeCrowd(known, crowd))))
-                .or(() -> countHealthy(view, size))
+                .or(() -> describeHealth(view, size))
                 .orElseGet(() -> Condition.of(TYPE, true, even ? "EvenSize" : "OddSize", bySize));
     }
 
-    /** Empty if the cluster has all its members, and they are healthy. Without an answer from etcd, the pods tell that. */
-    private static Optional<Condition> countHealthy(ClusterView view, int size) {
-        var recorded = view.findRecord().map(BootstrapRecord::formed).orElse(List.of());
-        int voters = view.voters().isEmpty() ? recorded.size() : view.voters().size();
-        long healthy = view.voters().isEmpty()
-                ? recorded.stream().filter(view.inventory()::isReady).count()
+    private static List<String> findRecorded(ClusterView view) {
+        return view.findRecord().map(BootstrapRecord::formed).orElse(List.of());
+    }
+
+    /** The voting members that serve, unless their claims are terminating. Without an answer from etcd, the pods tell that. */
+    private static long countHealthy(ClusterView view) {
+        var serving = view.voters().isEmpty()
+                ? findRecorded(view).stream().filter(view.inventory()::isReady)
                 : view.voters().stream()
                         .filter(voter -> voter.state() == MemberState.VOTER_SERVING)
-                        .count();
+                        .map(Member::name);
+        return serving.filter(name -> !view.inventory().runsOnTerminatingClaim(name))
+                .count();
+    }
+
+    /** Empty if the cluster has all its members, and they are healthy. */
+    private static Optional<Condition> describeHealth(ClusterView view, int size) {
+        int voters = view.voters().isEmpty()
+                ? findRecorded(view).size()
+                : view.voters().size();
+        long healthy = countHealthy(view);
         if (healthy == voters && voters >= size) {
             return Optional.empty();
         }

@@ -69,6 +69,7 @@ final class SpecAcceptance {
         var declared = view.declared();
         var members = view.record().formed();
         return (view.size() == 0 ? view.inventory().pods().isEmpty() : members.size() == view.size())
+                && !view.delaysHibernation()
                 && !view.rollout().isUnderWay()
                 && members.stream()
                         .allMatch(name -> (view.size() == 0

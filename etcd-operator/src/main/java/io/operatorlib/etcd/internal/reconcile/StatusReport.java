@@ -128,6 +128,7 @@ final class StatusReport {
     private String phase() {
         return switch (next.reason()) {
             case ALL_SERVING, POD_LEAVING, SPREADING, DEFRAGMENTING -> "Running";
+            case CLAIM_TERMINATING -> ready ? "Running" : "Changing";
             case PAUSED, OLD_OPERATOR, OLD_MEMBERS -> "Paused";
             case HIBERNATED -> "Hibernated";
             case BOOTSTRAPPING -> "Bootstrapping";
@@ -150,6 +151,9 @@ final class StatusReport {
 
     /** The most precise word for the state. A cluster that is ready can still have a problem that needs its user. */
     private String findReason(List<Condition> conditions) {
+        if (view.terminatingClaims().exist()) {
+            return Reason.CLAIM_TERMINATING.code(); // the remedy of another problem may be to delete a pod
+        }
         var problems = conditions.stream()
                 .filter(any -> any.status() == Condition.Status.FALSE)
                 .toList();

@@ -5,6 +5,7 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.Storage;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter.Priority;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
@@ -12,6 +13,7 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.TerminatingClaims;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.ClaimMetadata;
@@ -45,18 +47,26 @@ public final class ClaimUpkeep {
         return Contribution.of(plan);
     }
 
-    /** The admission policy refuses the deletion of a cluster with retained volumes until this condition is true. */
-    static Condition reportRetention(Observed<?, ?> seen) {
+    /**
+     * The admission policy refuses the deletion of a cluster with retained volumes until this condition is true, or is
+     * false only because claims are terminating: a user who has deleted those may want to get rid of the data.
+     */
+    static Condition reportRetention(Observed<?, ?> seen, TerminatingClaims terminating) {
         boolean owned = seen.watched(V1PersistentVolumeClaim.class).stream()
                 .map(Part::of)
                 .anyMatch(claim ->
                         Ownership.isOwn(claim.meta(), seen) && !claim.meta().deleting());
-        return owned
+        if (owned) {
+            return Condition.of(
+                    "VolumesRetained", false, "Changing", "some volume claims still have the cluster as their owner");
+        }
+        return terminating.exist()
                 ? Condition.of(
                         "VolumesRetained",
                         false,
-                        "Changing",
-                        "some volume claims still have the cluster as their owner")
+                        Reason.CLAIM_TERMINATING.code(),
+                        "a deletion of the cluster does not keep these volume claims, because they were deleted: "
+                                + String.join(", ", terminating.members()))
                 : Condition.of(
                         "VolumesRetained", true, "DataOutlivesDeletion", "a deletion of the cluster keeps its volumes");
     }

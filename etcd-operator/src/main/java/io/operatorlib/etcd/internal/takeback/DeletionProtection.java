@@ -7,6 +7,8 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.membership.TerminatingClaims;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
@@ -75,7 +77,8 @@ public final class DeletionProtection {
                         plan.patch(Ownership.toObject(seen.meta()), Map.of("metadata", Map.of("annotations", changes))))
                 .orElse(plan);
         if (plan.status() != null && seen.spec().persistent() && MemberVolume.isRetained(seen.spec())) {
-            whole = whole.condition(ClaimUpkeep.reportRetention(seen));
+            whole = whole.condition(
+                    ClaimUpkeep.reportRetention(seen, TerminatingClaims.of(seen, MemberInventory.of(seen))));
         }
         return plan.status() != null && seen.spec().isProtected() ? whole.condition(advice(seen.meta())) : whole;
     }

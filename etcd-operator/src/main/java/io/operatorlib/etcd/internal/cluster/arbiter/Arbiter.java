@@ -72,6 +72,7 @@ public final class Arbiter {
         // quorum
         boolean alarm = priority == Priority.CORRUPTION || priority == Priority.NO_SPACE;
         Set<Impact> blocked = switch (hold) {
+            case LAST_COPY -> Set.of(SILENT_RESTART, RESTART, SHUTDOWN);
             case DEFRAGMENTATION ->
                 Set.of(
                         SILENT_RESTART,

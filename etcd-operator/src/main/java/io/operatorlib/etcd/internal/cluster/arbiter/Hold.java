@@ -15,6 +15,8 @@ import java.util.Set;
 public record Hold(Kind kind, Report cause, Optional<Instant> deadline, Set<String> exempt) {
     /** The kinds of hold. If several apply, the first is named. */
     public enum Kind {
+        /** The quorum depends on members whose volume claims are terminating, and would go with their pods. */
+        LAST_COPY,
         /** A member is being defragmented. */
         DEFRAGMENTATION,
         /** The data of a voting member differs from that of the others. */
@@ -29,7 +31,7 @@ public record Hold(Kind kind, Report cause, Optional<Instant> deadline, Set<Stri
         CHANGE,
         /** A learner or a restore may be copying the database. */
         COPY,
-        /** The data has not been compared or measured since the last edit, or a certificate is missing. */
+        /** The data has not been compared or measured since the last edit, a certificate is missing, or peers are still connecting. */
         UNCHECKED,
         /** The members are hashing their data, or are about to. */
         HASHING,

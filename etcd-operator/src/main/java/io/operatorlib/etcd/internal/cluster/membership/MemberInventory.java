@@ -27,6 +27,7 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -233,6 +234,23 @@ public record MemberInventory(
         return claim != null
                 && !MemberVolume.lost(claim)
                 && Objects.requireNonNull(claim.getMetadata()).getDeletionTimestamp() == null;
+    }
+
+    /** When a member's volume claim was deleted; empty if it is not terminating. */
+    Optional<Instant> claimDeletedAt(String name) {
+        return Optional.ofNullable(claims.get(name))
+                .map(claim -> Objects.requireNonNull(claim.getMetadata()).getDeletionTimestamp())
+                .map(OffsetDateTime::toInstant);
+    }
+
+    /** Tells whether a member's data is on a volume that exists only as long as the member's pod does. */
+    public boolean runsOnTerminatingClaim(String name) {
+        var pod = pods.get(name);
+        return pod != null
+                && !pod.terminating()
+                && !pod.ended()
+                && claimDeletedAt(name).isPresent()
+                && !lostVolume(name);
     }
 
     private boolean lostVolume(String name) {

@@ -40,6 +40,9 @@ public final class Rollout {
     /** The name of a member that is replaced because of its node; empty if there is none. */
     private final String misplaced;
 
+    /** The names of the members whose volume claims are terminating. */
+    private final List<String> vacated;
+
     /** By the template of a member. Nearly every question needs them, and templates are compared as JSON trees. */
     private final IdentityHashMap<MemberTemplate, MemberChange> changes = new IdentityHashMap<>();
 
@@ -125,18 +128,25 @@ public final class Rollout {
                 .map(release -> minor.isEmpty() || minor.get() == release.minor())
                 .orElse(true);
         this.misplaced = "";
+        this.vacated = List.of();
     }
 
-    private Rollout(Rollout other, String misplaced) {
+    private Rollout(Rollout other, String misplaced, List<String> vacated) {
         this.units = other.units;
         this.target = other.target;
         this.agreed = other.agreed;
         this.misplaced = misplaced;
+        this.vacated = vacated;
     }
 
     /** The same rollout, in which a new member also replaces this one: its volume may not be usable elsewhere. */
     public Rollout moving(String member) {
-        return new Rollout(this, member);
+        return new Rollout(this, member, vacated);
+    }
+
+    /** The same rollout, in which these members are the first to leave whenever the cluster has one too many. */
+    public Rollout vacating(List<String> members) {
+        return new Rollout(this, misplaced, members);
     }
 
     private boolean moves(Unit unit) {
@@ -257,12 +267,24 @@ public final class Rollout {
 
     private Stream<Unit> sortForRemoval() {
         return units.stream()
-                .sorted(Comparator.comparing(this::leaves).thenComparing(unit -> unit.serves() && !unit.ready()));
+                .sorted(Comparator.comparing(this::rankForRemoval)
+                        .thenComparing(unit -> unit.serves() && !unit.ready()));
+    }
+
+    /** 0 for a member that stays. The higher the number, the sooner it leaves. */
+    private int rankForRemoval(Unit unit) {
+        if (vacated.contains(unit.member().name())) {
+            return 2;
+        }
+        return leaves(unit) ? 1 : 0;
     }
 
     /** The members that are to be replaced by new ones. */
     public List<Member> leaving() {
-        return units.stream().filter(this::leaves).map(Unit::member).toList();
+        return units.stream()
+                .filter(unit -> rankForRemoval(unit) > 0)
+                .map(Unit::member)
+                .toList();
     }
 
     /** Tells whether a member still runs its former image, which the kubelet is about to stop. */
@@ -284,7 +306,8 @@ public final class Rollout {
         }
         var last = voters.get(voters.size() - 1);
         var other = voters.get(voters.size() - 2);
-        return last.member().leader() && (leaves(last) != leaves(other) || last.ready() != other.ready())
+        return last.member().leader()
+                        && (rankForRemoval(last) != rankForRemoval(other) || last.ready() != other.ready())
                 ? Optional.of(new MoveLeader(last.member(), successor().orElse(other.member())))
                 : Optional.empty();
     }

@@ -139,6 +139,9 @@ public final class MembershipSteps {
         if (view.requested().replaced().equals(Optional.of(member.name()))) {
             return remove(member, "its replacement was requested");
         }
+        if (!lost && view.inventory().runsOnTerminatingClaim(member.name())) {
+            return remove(member, "its volume claim was deleted");
+        }
         return remove(member, lost ? "its data is lost" : "it is not needed");
     }
 

@@ -52,6 +52,7 @@ public final class ServingCluster {
         boolean mayMove = view.target().isActive()
                 && !view.rollout().isUnderWay()
                 && !view.isCorrupt()
+                && !view.terminatingClaims().exist()
                 && canGrow
                 && !view.requested().busy();
         this.spreading = new Spreading(view, mayMove ? view.size() : 0);
@@ -62,11 +63,20 @@ public final class ServingCluster {
                 .orElse(ofSpec);
         // members restart to trust another CA first: one that waits for its certificate would prevent that
         this.size = canGrow
-                ? rollout.size(view.size())
+                ? Math.max(rollout.size(view.size()), sizeForNewClaims(view))
                 : Math.min(view.size(), view.voters().size());
         var priority = spreading.active().isPresent() ? Priority.SPREADING : findPriority(view);
         this.membershipSteps = new MembershipSteps(view, priority, spreading.active());
         this.rolloutSteps = new RolloutSteps(view, priority);
+    }
+
+    /** One member more while one has to leave a terminating claim, also if the spec cannot be carried out. */
+    private static int sizeForNewClaims(ClusterView view) {
+        boolean due = view.terminatingClaims()
+                .moveAt()
+                .filter(time -> !view.now().isBefore(time))
+                .isPresent();
+        return due && view.voters().size() <= view.size() ? view.size() + 1 : view.size();
     }
 
     private static Priority findPriority(ClusterView view) {
@@ -81,8 +91,8 @@ public final class ServingCluster {
 
     public static Contribution of(ClusterView view) {
         var cluster = new ServingCluster(view);
-        return cluster.upkeep()
-                .and(cluster.decide().and(cluster.correctDuringResize()).mapReports(cluster.spreading::describe));
+        var steps = cluster.decide().and(cluster.correctDuringResize()).mapReports(cluster.spreading::describe);
+        return cluster.upkeep().and(ClaimProtection.describeMove(view, steps));
     }
 
     /** The rollout waits for the planner, whose next move may wait for a pod that only the rollout can repair. */
@@ -110,7 +120,9 @@ public final class ServingCluster {
         }
         return protect(
                 Contribution.of(plan),
-                view.requested().busy() || (size > 0 && size < view.voters().size()));
+                view.requested().busy()
+                        || view.terminatingClaims().areIndispensable()
+                        || (size > 0 && size < view.voters().size()));
     }
 
     /** Between the steps of a change, the budget would allow an eviction beside the member that is taken down next. */

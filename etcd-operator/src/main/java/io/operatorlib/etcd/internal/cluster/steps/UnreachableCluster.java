@@ -65,9 +65,16 @@ public final class UnreachableCluster {
                 : upkeep.with(cluster.diagnose(unknown.reason()).withSince(view.unreadySince()));
     }
 
+    /** A member on a terminating claim returns with its data when its container restarts. */
+    private boolean hasData(String name) {
+        return view.hasData(name)
+                || (inventory.runsOnTerminatingClaim(name)
+                        && !view.pod(name).health().unreadySinceDataLoss());
+    }
+
     /** Empty unless the quorum is lost. */
     private Optional<Report> findLoss() {
-        long withData = members.stream().filter(view::hasData).count();
+        long withData = members.stream().filter(this::hasData).count();
         if (withData == 0) {
             return Optional.of(Report.blocked(
                     Reason.DATA_LOST,
@@ -101,7 +108,7 @@ public final class UnreachableCluster {
     }
 
     private String describeLoss() {
-        var lost = members.stream().filter(name -> !view.hasData(name)).toList();
+        var lost = members.stream().filter(name -> !hasData(name)).toList();
         int withData = members.size() - lost.size();
         return withData >= Quorum.of(members.size())
                 ? "there has been no quorum for minutes (" + outage.causes(view)
@@ -199,7 +206,7 @@ public final class UnreachableCluster {
         }
         return ". The Secrets have other authorities than those that members trust. If the former ones were replaced and not"
                 + " kept beside the new ones, restore the former Secrets"
-                + (!inventory.names().stream().allMatch(inventory::usesVolume)
+                + (!inventory.names().stream().allMatch(inventory::keptOnVolume)
                         ? ""
                         : ", or delete the pods of all members at once: their data is on volumes");
     }

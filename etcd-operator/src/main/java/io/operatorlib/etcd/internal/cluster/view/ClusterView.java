@@ -17,6 +17,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.membership.LostMembers;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.membership.TerminatingClaims;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
@@ -54,6 +55,7 @@ public final class ClusterView {
     private final Optional<BootstrapRecord> record;
     private final Optional<Membership> membership;
     private final CorruptMembers corrupt;
+    private final TerminatingClaims terminatingClaims;
 
     /** Computed at its first use, because many reconciles only wait for a poll. */
     private @Nullable Compared compared;
@@ -83,6 +85,7 @@ public final class ClusterView {
         this.record = map.map(BootstrapRecord::read);
         this.membership = seen.externalState(Membership.class).known();
         this.corrupt = CorruptMembers.of(seen);
+        this.terminatingClaims = TerminatingClaims.of(seen, inventory);
     }
 
     private Compared compared() {
@@ -94,7 +97,7 @@ public final class ClusterView {
 
     private Compared compare() {
         var gate = extensions.gates().of(seen, inventory, record());
-        var templates = new MemberTemplates(seen, inventory, record(), gate, requested());
+        var templates = new MemberTemplates(seen, inventory, record(), gate, requested(), terminatingClaims);
         if (membership.isEmpty()) {
             var target = templates.targetOfPods();
             return new Compared(templates, gate, target, false, false, List.of(), templates.rolloutOfPods(target));
@@ -196,6 +199,10 @@ public final class ClusterView {
         return corrupt;
     }
 
+    public TerminatingClaims terminatingClaims() {
+        return terminatingClaims;
+    }
+
     /** Empty before the bootstrap. {@link #record}, {@link #map} and all that compares members with the spec need one. */
     public Optional<BootstrapRecord> findRecord() {
         return record;
@@ -252,8 +259,11 @@ public final class ClusterView {
                 .isPresent();
     }
 
-    /** The desired number of voting members; the present one if the spec has none. */
+    /** The desired number of voting members; the present one if the spec has none, or if a hibernation has to wait. */
     public int size() {
+        if (delaysHibernation()) {
+            return terminatingClaims.sizeBeforeHibernation();
+        }
         return Objects.requireNonNullElseGet(
                 spec().size(), () -> record.map(any -> any.formed().size()).orElse(0));
     }
@@ -340,6 +350,12 @@ public final class ClusterView {
     /** Tells whether the spec asks for a hibernation in which no data would be lost. */
     public boolean shouldHibernate() {
         return size() == 0 && hasFormed() && inventory.names().stream().allMatch(inventory::usesVolume);
+    }
+
+    /** Tells whether members get new volume claims before they hibernate. Without a quorum, only indispensable ones are awaited. */
+    public boolean delaysHibernation() {
+        return Objects.equals(spec().size(), 0)
+                && (membership.isPresent() ? terminatingClaims.exist() : terminatingClaims.areIndispensable());
     }
 
     /** Tells whether a member's data is known to differ, by a comparison or by etcd's alarm. */

@@ -8,6 +8,7 @@ import io.operatorlib.etcd.Scheduling;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.membership.TerminatingClaims;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
@@ -31,18 +32,21 @@ final class MemberTemplates {
     private final BootstrapRecord record;
     private final RolloutGate gate;
     private final RequestedChanges requested;
+    private final TerminatingClaims terminatingClaims;
 
     MemberTemplates(
             Observed<ClusterSpec, ClusterStatus> seen,
             MemberInventory inventory,
             BootstrapRecord record,
             RolloutGate gate,
-            RequestedChanges requested) {
+            RequestedChanges requested,
+            TerminatingClaims terminatingClaims) {
         this.seen = seen;
         this.inventory = inventory;
         this.record = record;
         this.gate = gate;
         this.requested = requested;
+        this.terminatingClaims = terminatingClaims;
     }
 
     /** What the members should become now. */
@@ -95,7 +99,8 @@ final class MemberTemplates {
                                 .toList(),
                         target,
                         record.rollouts().minor())
-                .moving(requested.replaced().filter(any -> grows).orElse(""));
+                .moving(requested.replaced().filter(any -> grows).orElse(""))
+                .vacating(terminatingClaims.members());
     }
 
     /** The rollout of the target, as far as the pods show it, while etcd does not answer. */

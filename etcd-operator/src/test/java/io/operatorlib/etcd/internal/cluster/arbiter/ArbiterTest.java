@@ -20,19 +20,19 @@ final class ArbiterTest {
      * corruption (c), or never (.).
      */
     private static final String TABLE = """
-            IMPACT          DEFRAGMENTATION CORRUPTION SUCCESSOR UNHEALTHY NOT_READY CHANGE COPY UNCHECKED HASHING UPLOAD
-            NONE            .               .          .         .         .         .      .    .         .       .
-            SILENT_RESTART  x               .          .         .         .         .      .    .         .       .
-            SILENT_REMOVAL  x               c          x         .         .         .      .    .         .       .
-            CLEANUP         .               .          .         .         .         .      .    .         .       .
-            JOIN            x               c          .         .         .         .      .    a         .       .
-            RECONFIGURATION x               c          .         x         .         .      .    a         .       .
-            STALL           x               c          .         x         a         x      a    a         x       .
-            RESTART         x               c          .         x         a         .      .    a         x       .
-            REMOVAL         x               c          .         .         a         .      .    a         .       .
-            DROP_HISTORY    x               c          .         x         .         x      .    .         .       x
-            SHUTDOWN        x               .          .         .         .         .      .    .         .       .
-            REPLACE_CLUSTER .               .          .         .         .         .      .    .         .       x
+            IMPACT          LAST_COPY DEFRAGMENTATION CORRUPTION SUCCESSOR UNHEALTHY NOT_READY CHANGE COPY UNCHECKED HASHING UPLOAD
+            NONE            .         .               .          .         .         .         .      .    .         .       .
+            SILENT_RESTART  x         x               .          .         .         .         .      .    .         .       .
+            SILENT_REMOVAL  .         x               c          x         .         .         .      .    .         .       .
+            CLEANUP         .         .               .          .         .         .         .      .    .         .       .
+            JOIN            .         x               c          .         .         .         .      .    a         .       .
+            RECONFIGURATION .         x               c          .         x         .         .      .    a         .       .
+            STALL           .         x               c          .         x         a         x      a    a         x       .
+            RESTART         x         x               c          .         x         a         .      .    a         x       .
+            REMOVAL         .         x               c          .         .         a         .      .    a         .       .
+            DROP_HISTORY    .         x               c          .         x         .         x      .    .         .       x
+            SHUTDOWN        x         x               .          .         .         .         .      .    .         .       .
+            REPLACE_CLUSTER .         .               .          .         .         .         .      .    .         .       x
             """;
 
     private static List<String> row(String name) {

@@ -250,7 +250,7 @@ metadata:
     app: postgres-operator
   namespace: postgres-operator
 spec:
-  replicas: 1
+  replicas: 2
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -329,3 +329,15 @@ spec:
           preStop:
             sleep:
               seconds: 5
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: postgres-operator
+  namespace: postgres-operator
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels:
+      app: postgres-operator

@@ -73,9 +73,11 @@ final class InstancePod {
     static boolean isUnboundFor(V1PersistentVolumeClaim claim, PostgresSpec.Storage storage) {
         var annotations = Objects.requireNonNull(claim.getMetadata()).getAnnotations();
         String declared = annotations == null ? null : annotations.get(STORAGE);
-        return declared != null
-                && !declared.equals(describe(storage))
-                && Strings.isNullOrEmpty(Objects.requireNonNull(claim.getSpec()).getVolumeName());
+        return declared != null && !declared.equals(describe(storage)) && !isBound(claim);
+    }
+
+    static boolean isBound(V1PersistentVolumeClaim claim) {
+        return !Strings.isNullOrEmpty(Objects.requireNonNull(claim.getSpec()).getVolumeName());
     }
 
     private static String describe(PostgresSpec.Storage storage) {

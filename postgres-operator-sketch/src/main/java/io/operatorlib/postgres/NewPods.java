@@ -74,7 +74,7 @@ final class NewPods {
         return plan;
     }
 
-    private static boolean isDeleting(KubernetesObject object) {
+    static boolean isDeleting(KubernetesObject object) {
         return object.getMetadata().getDeletionTimestamp() != null;
     }
 

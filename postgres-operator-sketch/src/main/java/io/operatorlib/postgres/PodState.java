@@ -5,6 +5,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.PodProblem;
 import io.operatorlib.Pods;
 import io.operatorlib.postgres.PodTemplate.Change;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -24,7 +25,11 @@ record PodState(
     /** The annotation with the ID of the container that ran the former image. */
     static final String REPLACED = PostgresCluster.GROUP + "/replaced-container";
 
-    static PodState of(V1Pod pod, PodTemplate desired) {
+    /** Time for a user who has deleted the claim of an instance to delete its pod, too. Then a new instance replaces it. */
+    static final Duration CLAIM_GRACE = Duration.ofSeconds(30);
+
+    /** @param claimDeletedFor since how long its volume claim has been terminating; empty if the claim stays */
+    static PodState of(V1Pod pod, PodTemplate desired, Optional<Duration> claimDeletedFor) {
         var meta = Objects.requireNonNull(pod.getMetadata());
         // what an earlier release has created counts as up to date: an update of the operator restarts nothing
         var template = PodTemplate.read(pod).orElse(desired);
@@ -33,10 +38,15 @@ record PodState(
         String replaced =
                 meta.getAnnotations() == null ? null : meta.getAnnotations().get(REPLACED);
         boolean restarting = replaced != null && container(pod).orElse(replaced).equals(replaced);
+        boolean leaves = change == Change.POD
+                ? !hasVolume(pod) || claimDeletedFor.isPresent()
+                : claimDeletedFor
+                        .filter(time -> time.compareTo(CLAIM_GRACE) >= 0)
+                        .isPresent();
         boolean ready = Pods.isReady(pod);
         return new PodState(
                 template,
-                change == Change.POD && !hasVolume(pod) ? Change.INSTANCE : change,
+                leaves ? Change.INSTANCE : change,
                 deleting,
                 restarting,
                 ready && !deleting && !restarting,

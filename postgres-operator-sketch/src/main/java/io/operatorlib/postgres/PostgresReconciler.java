@@ -10,7 +10,9 @@ import io.operatorlib.Reconciler;
 import io.operatorlib.agent.AgentConfig;
 import io.operatorlib.postgres.Decision.Reason;
 import io.operatorlib.postgres.PodTemplate.Change;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,6 +57,7 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
         var plan = Plan.of(report.status())
                 .condition(report.ready())
                 .condition(ParameterCheck.condition(seen, cluster.designation(), report.refusal()));
+        plan = warnOfTerminatingClaims(seen, plan);
         if (seen.spec().isPaused() || !isPolled(seen)) {
             return plan;
         }
@@ -89,7 +92,11 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
     static ClusterView view(Observed<ClusterSpec, PostgresStatus> seen) {
         var pods = new TreeMap<String, PodState>();
         var template = PodTemplate.of(seen.spec());
-        seen.owned(V1Pod.class).forEach(pod -> pods.put(InstancePod.name(pod), PodState.of(pod, template)));
+        var terminating = findTerminatingClaims(seen);
+        for (var pod : seen.owned(V1Pod.class)) {
+            String name = InstancePod.name(pod);
+            pods.put(name, PodState.of(pod, template, Optional.ofNullable(terminating.get(name))));
+        }
         var instances = new TreeSet<>(pods.keySet());
         seen.owned(V1PersistentVolumeClaim.class).forEach(claim -> instances.add(InstancePod.name(claim)));
         return new ClusterView(
@@ -102,6 +109,38 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
                         .map(Instances::answers)
                         .orElseGet(TreeMap::new),
                 seen.meta().annotations().getOrDefault(Consent.ANNOTATION, ""));
+    }
+
+    /** The members whose volume claims somebody has deleted, with the time since. Such a claim lasts only as long as its pod. */
+    private static Map<String, Duration> findTerminatingClaims(Observed<ClusterSpec, PostgresStatus> seen) {
+        var found = new TreeMap<String, Duration>();
+        for (var claim : seen.owned(V1PersistentVolumeClaim.class)) {
+            String name = InstancePod.name(claim);
+            var deleted = Objects.requireNonNull(claim.getMetadata()).getDeletionTimestamp();
+            if (deleted != null
+                    && InstancePod.isBound(claim)
+                    && seen.owned(V1Pod.class, name)
+                            .filter(pod -> !NewPods.isDeleting(pod))
+                            .isPresent()
+                    && designation(seen)
+                            .map(known -> known.members().contains(name))
+                            .orElse(true)) {
+                found.put(name, Duration.between(deleted.toInstant(), seen.now()));
+            }
+        }
+        return found;
+    }
+
+    private static Plan<PostgresStatus> warnOfTerminatingClaims(
+            Observed<ClusterSpec, PostgresStatus> seen, Plan<PostgresStatus> plan) {
+        var claims = findTerminatingClaims(seen).keySet();
+        String message = "these volume claims were deleted, and go with their pods: " + String.join(", ", claims)
+                + ". To keep their data, do not delete or evict the pods. Unless spec.paused is set, new instances replace them";
+        return claims.isEmpty()
+                ? plan
+                : plan.condition(Condition.of("ClaimsIntact", false, "ClaimTerminating", message))
+                        .warningEvent("ClaimTerminating", message)
+                        .requeueAfter(PodState.CLAIM_GRACE);
     }
 
     static Optional<Designation> designation(Observed<ClusterSpec, PostgresStatus> seen) {

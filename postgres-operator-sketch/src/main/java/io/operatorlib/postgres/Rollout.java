@@ -18,7 +18,8 @@ import java.util.Optional;
  *
  * <p><b>Flow.</b> Replicas change first. Then the primary hands over to one of them, and changes last. Another image only
  * restarts the container. For other changes the pod is replaced: on its volume, or, without one, by a new instance that joins
- * first. Changed parameters are taken over afterwards, by one instance after another.
+ * first. An instance whose volume claim was deleted is replaced in that way even if it matches the spec.
+ * Changed parameters are taken over afterwards, by one instance after another.
  *
  * <p><b>Guarantees.</b> While all instances serve, at most one is taken down, and the next one only after it serves again. An
  * instance that does not run is changed at once, because it has nothing to lose: so a mistake in the spec affects one
@@ -92,7 +93,14 @@ final class Rollout {
         return outdated.isEmpty()
                 ? ""
                 : "; " + (members - outdated.size()) + " of " + members + " instances match the spec: "
-                        + pod(outdated.get(0)).template().differences(desired);
+                        + describeChange(outdated.get(0));
+    }
+
+    private String describeChange(String instance) {
+        String differences = pod(instance).template().differences(desired);
+        return differences.isEmpty() && leaves(instance)
+                ? "the volume claim " + instance + " was deleted"
+                : differences;
     }
 
     private static String primaryLast(List<String> instances, String primary) {
@@ -161,10 +169,7 @@ final class Rollout {
         }
         return broken(waiting.serving())
                 .map(name -> changed(
-                        name,
-                        waiting.reason(),
-                        "repairing " + name + ", which does not run: "
-                                + pod(name).template().differences(desired)))
+                        name, waiting.reason(), "repairing " + name + ", which does not run: " + describeChange(name)))
                 .orElse(waiting);
     }
 

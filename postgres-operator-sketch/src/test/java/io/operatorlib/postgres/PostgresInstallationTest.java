@@ -25,7 +25,7 @@ class PostgresInstallationTest {
     void theShippedManifestIsTheGeneratedOne() throws IOException {
         String generated = PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
                 .defaults(Defaults.V0_6)
-                .installManifest("--replicas=1", "--skip-crds");
+                .installManifest("--skip-crds");
         if (Boolean.getBoolean("manifest.write")) {
             Files.writeString(SHIPPED, generated);
         }

@@ -48,7 +48,7 @@ final class Demo {
     void install(String manifest) throws Exception {
         teller.chapter("The operator is installed: one manifest");
         admin.apply(manifest);
-        teller.step("its pod is ready", PATIENCE, () -> admin.operatorPods() + " pods", admin::operatorReady);
+        teller.step("one of its pods is ready", PATIENCE, () -> admin.operatorPods() + " pods", admin::operatorReady);
     }
 
     void create() throws Exception {
@@ -241,7 +241,7 @@ final class Demo {
                 PATIENCE,
                 () -> writer.count() + " writes",
                 () -> !postmaster.isAlive() && writer.count() > before + WRITES);
-        admin.scaleOperator(1);
+        admin.scaleOperator(2);
         teller.step("the operator is back", PATIENCE, this::summary, admin::operatorReady);
         step("all serve", 2);
     }

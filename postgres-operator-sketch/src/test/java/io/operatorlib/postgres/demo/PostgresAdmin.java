@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Lease;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -87,12 +88,19 @@ final class PostgresAdmin {
         return list(ListQuery.all(PODS).in(OPERATOR.namespace())).size();
     }
 
-    /** The operator's pod, as a party of a network; empty where it has none. */
-    String operator() {
-        return list(ListQuery.all(PODS).in(OPERATOR.namespace())).stream()
-                .map(pod -> Json.key(pod).toString())
-                .findFirst()
+    /** The pod of the operator that holds the Lease. */
+    Optional<JsonObject> leadingOperator() {
+        String holder = client.find(BuiltInKinds.of(V1Lease.class), OPERATOR)
+                .map(lease -> Json.text(lease, "spec", "holderIdentity"))
                 .orElse("");
+        return list(ListQuery.all(PODS).in(OPERATOR.namespace())).stream()
+                .filter(pod -> holder.startsWith(Json.text(pod, "metadata", "name")))
+                .findFirst();
+    }
+
+    /** The leading operator's pod, as a party of a network. */
+    String operator() {
+        return Json.key(leadingOperator().orElseThrow()).toString();
     }
 
     JsonObject status(String cluster) {

@@ -38,7 +38,7 @@ class PostgresNodesNightly {
     @Test
     void aPrimaryWhoseNodeIsCutOffIsFencedAndNoCommitIsLost() throws Exception {
         var admin = createCluster();
-        String former = movePrimaryAwayFromOperator(admin);
+        String former = movePrimary(admin, /* besideOperator= */ false);
         String password = admin.password(Demo.NAME);
         for (String instance : FaultInjector.INSTANCES) {
             // from the instance's own node, so that the writer still reaches it after the cut
@@ -50,7 +50,7 @@ class PostgresNodesNightly {
                     password);
         }
         String service = kubectl("get", "service", "db-primary", "-o=jsonpath={.spec.clusterIP}");
-        var application = write("application", findOperatorNode(), "on", service, password);
+        var application = write("application", findOperatorNode(admin), "on", service, password);
         var synchronous = List.copyOf(writers);
         // these commits wait for no replica, so nothing but the fence stops them
         String node = findNode(admin, former);
@@ -92,6 +92,37 @@ class PostgresNodesNightly {
         }
     }
 
+    @Test
+    void aFailoverFollowsWhenTheNodeOfThePrimaryAndOfTheLeadingOperatorDies() throws Exception {
+        var admin = createCluster();
+        kubectl("rollout", "status", "deployment/postgres-operator", "-n", "postgres-operator", "--timeout=5m");
+        String former = movePrimary(admin, /* besideOperator= */ true);
+        String node = findNode(admin, former);
+        String password = admin.password(Demo.NAME);
+        String service = kubectl("get", "service", "db-primary", "-o=jsonpath={.spec.clusterIP}");
+        var application = write("application", node.equals("node1") ? "node2" : "node1", "on", service, password);
+        awaitWrites(admin, application);
+        assertThat(findOperatorNode(admin)).isEqualTo(node);
+
+        teller.chapter("The node of the primary " + former + " and of the leading operator dies");
+        long died = System.nanoTime();
+        cluster("stop-node", node.replace("node", ""));
+        await(
+                admin,
+                "the Service leads to another primary",
+                () -> application.firstBy(former, died).isPresent());
+        var outage = Duration.ofNanos(application.firstBy(former, died).orElseThrow() - died);
+        awaitWrites(admin, application);
+        cluster("start-node", node.replace("node", ""));
+        await(admin, "the former primary follows", () -> admin.healthy(Demo.NAME, NODES));
+        application.close();
+
+        var lost = application.lost(new Client(machine.programs(), () -> admin.addresses(Demo.NAME), password));
+        teller.note(application.count() + " writes acknowledged, " + lost.size()
+                + " lost; the first write of the next primary after " + Teller.seconds(outage));
+        assertThat(lost).as("lost commits").isEmpty();
+    }
+
     private PostgresAdmin createCluster() throws Exception {
         teller.note("the logs of the nodes go to " + folder);
         cluster("up", "--nodes", NODES);
@@ -114,9 +145,12 @@ class PostgresNodesNightly {
         return admin;
     }
 
-    /** The manifest has one replica of the operator, and a failover needs it. */
-    private String movePrimaryAwayFromOperator(PostgresAdmin admin) throws Exception {
-        String primary = findNode(admin, "db-2").equals(findOperatorNode()) ? "db-3" : "db-2";
+    /** Makes the instance on the node of the leading operator the primary, or one on another node. */
+    private String movePrimary(PostgresAdmin admin, boolean besideOperator) throws Exception {
+        String primary = FaultInjector.INSTANCES.stream()
+                .filter(instance -> findNode(admin, instance).equals(findOperatorNode(admin)) == besideOperator)
+                .findFirst()
+                .orElseThrow();
         admin.patch(Demo.NAME, "{\"primary\":\"" + primary + "\"}");
         await(
                 admin,
@@ -155,8 +189,8 @@ class PostgresNodesNightly {
         return Json.text(admin.pod(instance).orElseThrow(), "spec", "nodeName");
     }
 
-    private String findOperatorNode() {
-        return kubectl("get", "pods", "-n", "postgres-operator", "-o=jsonpath={.items[0].spec.nodeName}");
+    private static String findOperatorNode(PostgresAdmin admin) {
+        return Json.text(admin.leadingOperator().orElseThrow(), "spec", "nodeName");
     }
 
     private String kubectl(Object... arguments) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
@@ -16,7 +17,6 @@ import testsupport.ShortCase;
 @LargeOnly
 class DataSafetyTest {
     private static final String DESIGNATION = "/api/v1/namespaces/default/configmaps/db-designation";
-    private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
     private static final long BEYOND_THE_LIMIT = 50L << 20;
 
     private final Sim sim = Sim.seeded(1);
@@ -55,6 +55,31 @@ class DataSafetyTest {
         cluster.converges();
         assertThat(cluster.primary().name).isEqualTo("db-1");
         assertThat(cluster.world().lostAtMost()).isZero();
+    }
+
+    @ParameterizedTest(name = "{0} instances, edited: {1}")
+    @CsvSource({"1, true", "1, false", "3, true", "3, false"})
+    void instancesWhoseClaimsWereDeletedAreReplacedByNewOnes(int instances, boolean edited) {
+        cluster.createOnVolumes(instances);
+        cluster.converges();
+
+        cluster.deleteAllClaims();
+        sim.pass(Duration.ofSeconds(2));
+        assertThat(cluster.condition("ClaimsIntact"))
+                .startsWith("False ClaimTerminating")
+                .contains(cluster.names());
+        assertThat(cluster.names()).hasSize(instances);
+        if (edited) {
+            cluster.changePods("2Gi");
+        }
+
+        sim.eventually(
+                Duration.ofMinutes(5),
+                "the claims are gone",
+                () -> cluster.terminatingClaims().isEmpty());
+        cluster.converges();
+        assertThat(cluster.world().lostAtMost()).isZero();
+        assertThat(cluster.condition("ClaimsIntact")).isEmpty();
     }
 
     @Test
@@ -123,7 +148,7 @@ class DataSafetyTest {
 
         cluster.converges();
         assertThat(cluster.names()).containsExactly("db-2");
-        assertThat(cluster.cluster().list(CLAIMS)).hasSize(1);
+        assertThat(cluster.cluster().list(TestCluster.CLAIMS)).hasSize(1);
         assertThat(cluster.world().lostAtMost()).isZero();
     }
 

@@ -34,6 +34,46 @@ class PostgresChaosTest {
     }
 
     /**
+     * No fault removes a pod here, so no synchronous commit may be lost. No operator can heed a deletion that it has not seen yet, so
+     * the user edits only once the status names the claims.
+     */
+    @Test
+    void aClusterWhoseClaimsAreDeletedLosesNoWrite() {
+        var scenario = ChaosScenario.ofFixture(
+                        "postgres-deleted-claims", sim -> new TestCluster(sim, role), TestCluster::cluster)
+                .setup((sim, cluster, choice) -> {
+                    cluster.createOnVolumes(sim.seed() % 2 == 0 ? 1 : 3);
+                    cluster.converges();
+                    cluster.deleteAllClaims();
+                })
+                .destructiveEdit("2 GiB of memory", onceWarned(cluster -> cluster.changePods("2Gi")))
+                .destructiveEdit("image 15.9", onceWarned(cluster -> cluster.changeImage("postgres:15.9")))
+                .fault(edit("somebody deletes all claims", cluster -> {
+                    if (cluster.isWhole()) {
+                        cluster.deleteAllClaims();
+                    }
+                }))
+                .fault(destructive(
+                        "an instance's processes die",
+                        (sim, cluster, choice) -> any(cluster, choice).ifPresent(ModelInstances.Running::kill)))
+                .eventually(
+                        "all instances serve on new claims",
+                        cluster ->
+                                cluster.isWhole() && cluster.terminatingClaims().isEmpty());
+
+        var chaos = Chaos.of(Samples.size(Chaos.SEEDS, 1, 4)).over(Duration.ofMinutes(1));
+        System.out.println(chaos.play(scenario).line());
+    }
+
+    private static Consumer<TestCluster> onceWarned(Consumer<TestCluster> edit) {
+        return cluster -> {
+            if (cluster.terminatingClaims().stream().allMatch(cluster.condition("ClaimsIntact")::contains)) {
+                edit.accept(cluster);
+            }
+        };
+    }
+
+    /**
      * Who is the primary in the end, and on which timeline, is up to what happened: most that happens here takes that away
      * for good, edits among it. With an even seed commits wait for a replica. The cluster itself sees to it that never two let
      * clients write, and that none is lost that must not be.

@@ -94,6 +94,15 @@ class PostgresSimulationTest {
             cluster.changePods("2Gi");
             cluster.converges();
         });
+        stories.put("other resources of a single instance whose claim was deleted", cluster -> {
+            cluster.createOnVolumes(1);
+            cluster.converges();
+            cluster.nowThen();
+            cluster.deleteAllClaims();
+            cluster.awaitCondition("ClaimsIntact", "False");
+            cluster.changePods("2Gi");
+            cluster.converges();
+        });
         stories.keySet().removeIf(name -> !name.contains(ONLY));
         return stories;
     }

@@ -36,6 +36,7 @@ import java.util.function.UnaryOperator;
 final class TestCluster {
     static final String NAME = "db";
     static final String PODS = "/api/v1/namespaces/default/pods";
+    static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
     static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/postgres-operator/leases/postgres-operator";
     static final String CLUSTERS = "/apis/postgres.operatorlib.io/v1beta1/namespaces/default/postgresclusters";
 
@@ -339,6 +340,20 @@ final class TestCluster {
     /** An instance's pod is deleted, and with it its data. */
     void lose(ModelInstances.Running victim) {
         cluster.delete(PODS + "/" + victim.server().name);
+    }
+
+    /** Somebody deletes all claims, and leaves the pods. */
+    void deleteAllClaims() {
+        cluster.list(CLAIMS).forEach(claim -> cluster.delete(CLAIMS + "/" + name(claim)));
+    }
+
+    /** The claims that were deleted, and still exist. */
+    List<String> terminatingClaims() {
+        return cluster.list(CLAIMS).stream()
+                .filter(claim ->
+                        !Json.text(claim, "metadata", "deletionTimestamp").isEmpty())
+                .map(TestCluster::name)
+                .toList();
     }
 
     /** The instances that run. */

@@ -2,6 +2,8 @@ package io.operatorlib.internal.compat;
 
 import com.google.common.base.Suppliers;
 import io.operatorlib.Defaults;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +18,7 @@ public final class Rules {
     public static final Defaults UNSELECTED = Defaults.V0_2;
 
     /** Those that a new operator should select. */
-    public static final Defaults LATEST = Defaults.values()[Defaults.values().length - 1];
+    public static final Defaults LATEST = Collections.max(List.of(Defaults.values()));
 
     /** Read on first use, so that a typo is an exception of that call, and not an error of class loading. */
     private static final Supplier<Rules> OF_PROCESS = Suppliers.memoize(() -> resolve(UNSELECTED, System.getenv()));

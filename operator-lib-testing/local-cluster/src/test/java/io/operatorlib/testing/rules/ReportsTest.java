@@ -83,7 +83,9 @@ class ReportsTest {
 
         assertThat(catchThrowable(() -> Checks.V0_6.tests(scenario)).getMessage())
                 .containsSubsequence(
-                        "advice: the operator's roles do not allow", "writes and external effects", " waits for ")
+                        "advice: the operator's roles do not allow [get services]",
+                        "writes and external effects",
+                        " waits for ")
                 .doesNotContain("SimulatedStorage", "convergesWithin");
     }
 

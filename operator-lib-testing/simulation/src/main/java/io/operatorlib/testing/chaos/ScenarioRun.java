@@ -368,7 +368,10 @@ final class ScenarioRun<W> implements AutoCloseable {
     private String describe(Sim sim, W world) {
         boolean busy = sim.elapsed().minus(lastChangeAt).compareTo(Stage.SETTLED) < 0;
         var unmet = scenario.unmet(world);
-        var forbidden = scenario.cluster(world).roleUse().forbidden();
+        List<String> forbidden = scenario.cluster(world).roleUse().forbidden().stream()
+                .map(request -> request.verb() + " " + request.qualifiedResource())
+                .distinct()
+                .toList();
         boolean hasErrors =
                 !SimInternals.Unstable.journal(sim).errors().describe("").isEmpty();
         boolean neverWorked = !converged && !hasErrors && scenario.wholeLife().isEmpty();

@@ -270,7 +270,9 @@ enum Statement {
         Optional<V1Job> live = seen.owned(V1Job.class, job.getMetadata().getName());
         boolean done =
                 live.map(V1Job::getStatus).map(V1JobStatus::getCompletionTime).isPresent();
-        return plan.apply(job).prune().condition(Condition.ready(done, "Checked", ""));
+        int failures = live.map(V1Job::getStatus).map(V1JobStatus::getFailed).orElse(0);
+        String message = "failed pods of the Job " + job.getMetadata().getName() + ": " + failures;
+        return plan.apply(job).prune().condition(Condition.ready(done, "Checked", message));
     }
 
     private static Optional<V1ConfigMap> findMap(Observed<Spec, Status> seen) {

@@ -88,6 +88,7 @@ public final class SimPorts {
         }
         R answer = process.isOperator() ? kernel.external().read(what, body) : body.get();
         effects.read(what, answer);
+        kernel.journal().addRead(kernel.current());
         return answer;
     }
 

@@ -72,7 +72,7 @@ public final class Journal {
     private final List<Entry> effects = new ArrayList<>();
     private final List<String> actions = new ArrayList<>();
 
-    /** The effects on external systems, and each action until it has one. */
+    /** The effects on external systems, and each action until it has one or reads such a system. */
     private final List<Entry> calls = new ArrayList<>();
 
     /** The last action of each resource. */
@@ -105,6 +105,13 @@ public final class Journal {
             calls.add(entry);
         }
         return entry;
+    }
+
+    /** An action that reads a simulated system would also write to it, so only its effects count. */
+    public void addRead(Actor actor) {
+        if (actor.step.startsWith(FailureCauses.PERFORM)) {
+            calls.remove(running.remove(actor.resource));
+        }
     }
 
     void addNote(long nanos, String what, boolean fault) {

@@ -1,6 +1,9 @@
 package io.operatorlib.testing.internal.checks;
 
+import static io.operatorlib.internal.engine.attempt.StepRefusedException.OBJECT_LOST;
+
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Journal;
@@ -171,6 +174,9 @@ public final class ExternalDrift {
                 Phase.of(stage).findNewReports(usual).filter(any -> rests).findFirst();
         if (report.isPresent()) {
             stage.passByReporting(report.get().summary());
+        } else if (rests
+                && stage.events().anyMatch(event -> Json.text(event, "reason").equals(OBJECT_LOST))) {
+            stage.passByReporting(OBJECT_LOST); // a plain status has no condition for it
         } else {
             stage.requireNo(
                     problem.get()

@@ -30,7 +30,7 @@ public final class IgnoredFields {
                         new Violation(
                                 edit.subject(),
                                 edit + " changes nothing, so a user who sets that field gets no effect and no error",
-                                "use the field, or make it immutable. If it belongs to a part that is off, turn that part on in the first spec that has the field"));
+                                "let the plan depend on the field. If it matters only together with another setting, such as enabled: true, set that in the scenario too"));
     }
 
     /** Leaves out what follows any edit. */

@@ -63,6 +63,9 @@ public final class InterruptedJobs {
 
     private final List<ObjectKey> heldPods = new ArrayList<>();
 
+    /** How many of those Jobs were created before the interruption. */
+    private int createdBefore;
+
     private InterruptedJobs(Stage stage, Judge judge, Phase usual, int position) {
         this.stage = stage;
         this.judge = judge;
@@ -135,6 +138,7 @@ public final class InterruptedJobs {
                 .isEmpty()) {
             throw new Trial.Impossible(id() + " ends although its pod is pending");
         }
+        createdBefore = created.size();
     }
 
     private void record(History.Change change) {
@@ -169,12 +173,19 @@ public final class InterruptedJobs {
         return stage.history.find(Json.uid(read(created.get(position)))).flatMap(stage.history::get);
     }
 
-    /** Whether a later Job has the same name or the same containers. */
+    /** Whether a later Job has the same name, or is a further one that has the same owner and the same containers. */
     private boolean hasRunAgain() {
+        History.Change first = created.get(position);
         return created.stream()
-                .skip(position + 1L)
-                .anyMatch(later ->
-                        later.id().equals(id()) || listContainers(later).equals(listContainers(created.get(position))));
+                .skip(createdBefore)
+                .anyMatch(later -> later.id().equals(id())
+                        || (!usual.work().created().contains(later.id())
+                                && listOwners(later).equals(listOwners(first))
+                                && listContainers(later).equals(listContainers(first))));
+    }
+
+    private static List<String> listOwners(History.Change creation) {
+        return History.owners(read(creation)).toList();
     }
 
     private static List<String> listContainers(History.Change creation) {
@@ -210,7 +221,11 @@ public final class InterruptedJobs {
         Optional<ObjectKey> ready = stage.history.controller(job).filter(owner -> claimsSuccess(owner, job));
         if (ready.isPresent()) {
             return Stream.of(
-                    new Violation(id(), ready.get() + " has Ready=True, although " + id() + " has failed", repair));
+                    new Violation(
+                            id(),
+                            ready.get() + " has Ready=True, although " + id() + " has failed",
+                            repair
+                                    + ". If the resource works without this Job, give the Job a condition of its own, or declare it with ControllerOptions.readyDespite"));
         }
         return Messages.of(stage).newlyName(id(), running)
                 ? Stream.empty()
@@ -253,6 +268,7 @@ public final class InterruptedJobs {
                                 + (problem.isPresent()
                                         ? "the resource waits for ever"
                                         : "work that was never done counts as done"),
-                        "plan the Job until it has succeeded, as a Rollout does. Do not decide by a record that it has begun or has failed"));
+                        "apply Rollout.of(seen, job) in every plan, which runs the Job until it has succeeded. Do not decide by a record that it has begun or has failed."
+                                + " If your operator retries only after a longer pause, allow for that with ChaosScenario.convergesWithin"));
     }
 }

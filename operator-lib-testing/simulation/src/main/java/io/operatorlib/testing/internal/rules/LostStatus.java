@@ -36,7 +36,7 @@ public final class LostStatus {
                                 work,
                                 "without its status, the operator repeats " + work
                                         + ", so a restore of the resource from a backup does that work again",
-                                "do not decide from the status: ask the external system, or use Plan.runOnce, Rollout.oncePer or Rollout.onceOn"));
+                                "do not decide from the status. Run an action with Plan.runOnce, and a Job with Rollout.oncePer, which remember the success where a backup has it"));
         stage.requireNo(judge.describeFirst(repeated));
     }
 

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.rules;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.testing.internal.trials.ObjectKey;
@@ -10,12 +11,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What an operator tells its users: the conditions and the other fields of the statuses, and Warning Events. */
+/** What an operator tells its users: the conditions and the other fields of the statuses, and Warning Events. For a status without conditions, the library
+ * reports a step that waits as a normal Event, so that one counts too. */
 record Messages(Set<String> texts) {
     static Messages of(Stage stage) {
         Messages messages = of(Phase.of(stage));
-        stage.warnings()
-                .map(Json::parse)
+        stage.events()
+                .filter(event -> Json.text(event, "type").equals("Warning")
+                        || Json.text(event, "reason").equals(StepRefusedException.WAITING))
                 .forEach(event -> messages.texts.add(Json.text(event, "message") + Json.text(event, "note")));
         return messages;
     }

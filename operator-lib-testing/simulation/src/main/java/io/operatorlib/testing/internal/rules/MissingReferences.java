@@ -11,6 +11,7 @@ import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  * usual condition is missing, and no other condition has changed.
  */
 public final class MissingReferences {
+    private static final Set<String> VERDICTS = Set.of("Ready", "Reconciled");
+
     private MissingReferences() {}
 
     /** Two runs for each referenced object: it is missing from the beginning, and it is deleted later. */
@@ -53,6 +56,11 @@ public final class MissingReferences {
         }
         Phase now = Phase.of(stage);
         Optional<String> changed = now.findNewReports(usual).findFirst().map(Phase.Report::toString);
+        if (changed.isPresent()
+                && stage.findUnmet().isEmpty()
+                && now.findNewReports(usual).noneMatch(report -> VERDICTS.contains(report.type()))) {
+            return Stream.empty(); // the object is optional, and a condition of the operator's own says what is off
+        }
         Optional<String> lacking = usual.findNewReports(now)
                 .findFirst()
                 .map(report -> report.resource() + " has no condition " + report.type());

@@ -34,8 +34,9 @@ public final class RestartAdvice {
                                 readTemplate(unedited.get(), id),
                                 readTemplate(edited.get(), id)))
                 .findFirst()
-                .map(id -> "the edit does not reach " + id + ", for which a new resource gets another pod template."
-                        + " Apply the workload in every plan, also if it exists")
+                .map(id -> "the edit does not reach " + id
+                        + ": a resource that is created with this spec gets another pod template."
+                        + " Apply the workload in every plan, and do not skip it when it looks up to date")
                 .orElse("put Resources.contentHash of that object into an annotation of the pod template");
     }
 

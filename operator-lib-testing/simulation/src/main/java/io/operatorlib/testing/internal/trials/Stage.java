@@ -355,10 +355,12 @@ public final class Stage {
 
     /** The Warning Events, as JSON. */
     public Stream<String> warnings() {
-        return Stream.of("events", "events.events.k8s.io")
-                .flatMap(resource -> api.list(resource).values().stream())
-                .filter(event -> Json.text(event, "type").equals("Warning"))
+        return events().filter(event -> Json.text(event, "type").equals("Warning"))
                 .map(JsonObject::toString);
+    }
+
+    public Stream<JsonObject> events() {
+        return Stream.of("events", "events.events.k8s.io").flatMap(resource -> api.list(resource).values().stream());
     }
 
     /** Creates the namespace for the copy of a resource, with copies of the referenced objects beside the original. */

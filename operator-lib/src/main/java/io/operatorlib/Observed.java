@@ -6,7 +6,6 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
-import io.operatorlib.crd.Crd;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.compat.Rules;
@@ -98,22 +97,23 @@ public final class Observed<S, T> {
      * }</pre>
      */
     public static <S, T> Builder<S, T> by(Operator operator, Kind<S, T> kind, String namespace, String name, S spec) {
-        return of(kind, namespace, name, addDefaultValues(operator, kind, spec))
+        return of(kind, namespace, name, passThroughServer(operator, kind, spec))
                 .defaults(operator.parts.rules().selected());
     }
 
-    /** The spec itself if the operator has no CRD with a default value for it. */
+    /** Takes the way that a spec takes in a cluster: it is written, gets the default values of the CRD, and is read again. */
     @SuppressWarnings("unchecked") // it is decoded into the type of the spec
-    private static <S> S addDefaultValues(Operator operator, Kind<S, ?> kind, S spec) {
-        for (Crd crd : operator.parts.crds()) {
-            if (crd.name().equals(kind.plural() + "." + kind.group())
-                    && Codec.SHARED.encode(spec) instanceof JsonObject given) {
-                JsonObject schema = new CrdManifest(Json.parse(crd.json())).schema(kind.version());
-                JsonObject filled = SchemaDefaults.fillIn(Json.object(schema, "properties", "spec"), given);
-                return filled.equals(given) ? spec : (S) Codec.SHARED.decode(kind.spec(), filled, "spec");
-            }
+    private static <S> S passThroughServer(Operator operator, Kind<S, ?> kind, S spec) {
+        if (spec == null || !(Codec.SHARED.encode(spec, kind.spec()) instanceof JsonObject written)) {
+            return spec;
         }
-        return spec;
+        JsonObject schema = operator.parts.crds().stream()
+                .filter(crd -> crd.name().equals(kind.plural() + "." + kind.group()))
+                .findFirst()
+                .map(crd -> new CrdManifest(Json.parse(crd.json())).schema(kind.version()))
+                .orElseGet(JsonObject::new);
+        JsonObject stored = SchemaDefaults.fillIn(Json.object(schema, "properties", "spec"), written);
+        return (S) Codec.SHARED.decode(kind.spec(), stored, "spec");
     }
 
     /**

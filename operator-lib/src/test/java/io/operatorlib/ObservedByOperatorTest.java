@@ -37,6 +37,13 @@ class ObservedByOperatorTest {
     }
 
     @Test
+    void aMissingListIsEmptyAsInAClusterAlsoIfNoDefaultValueApplies() {
+        var seen = Observed.by(OPERATOR, APP, "default", "a", new Spec("nginx:2", null, Map.of()));
+
+        assertThat(seen.build().spec().ports()).isEmpty();
+    }
+
+    @Test
     void theObservationHasTheRulesOfTheOperator() {
         assertThat(observe(OPERATOR).rules().selected()).isEqualTo(Defaults.V0_6);
         assertThat(observe(OPERATOR.defaults(Defaults.V0_3)).rules().selected()).isEqualTo(Defaults.V0_3);
@@ -46,7 +53,7 @@ class ObservedByOperatorTest {
     void theSpecStaysWithoutACrdAndWithoutAnOperator() {
         var alone = Observed.of(APP, "default", "a", PARTIAL).defaults(Defaults.V0_6);
 
-        assertThat(observe(WITHOUT_CRD).spec()).isSameAs(PARTIAL);
+        assertThat(observe(WITHOUT_CRD).spec()).isEqualTo(PARTIAL);
         assertThat(alone.build().spec()).isSameAs(PARTIAL);
     }
 }

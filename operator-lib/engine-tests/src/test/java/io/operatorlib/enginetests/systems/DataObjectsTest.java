@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.systems.Broker.Queue;
@@ -89,6 +90,24 @@ class DataObjectsTest {
 
         lose("in");
         assertThat(broker.queues.objects()).as("the answer counts once").containsOnlyKeys("out");
+    }
+
+    @Test
+    void anAcceptedReplacementGetsItsPassword() {
+        broker.queueKind = QUEUE.holdsData().identifiedBy(Queue::size); // the size stands in for an ID
+        broker.reconciler = seen -> Plan.<Status>withoutStatus()
+                .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
+                        .password("password"))
+                .applyWithPassword(QUEUE, "in", new Queue(seen.spec().size()), "a-login", "password");
+        broker.start();
+        broker.declare("a", 1);
+        broker.queues.objects().put("in", new Queue(2));
+        broker.declare("a", 2);
+        broker.calls.clear();
+
+        followAdvice();
+
+        assertThat(broker.writes()).containsExactly("setPassword in");
     }
 
     @Test

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * wait → {@code planned}, before the deletion → no record, once pruning finds the object gone. The object's ID is stored with
  * {@code listed}, and counts only beside it. So a user who removes that one record accepts both a missing and a replaced object.
  *
- * <p><b>Guarantees.</b> A missing object with the record {@code listed} is not created, one with another ID is not changed, and an object without a record is not pruned.
+ * <p><b>Guarantees.</b> A missing object with the record {@code listed} is not created, one with another ID gets no update, and an object without a record is not pruned.
  * Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
  *
  * @param deletesAll whether the resource is deleted with all its objects, even unknown ones
@@ -92,18 +92,22 @@ record DataGuard(
                 /* prunes= */ false));
     }
 
-    /** Empty unless a listed object has another ID than the one that the resource remembers. */
-    Optional<RefusedWrite> refuseReplaced(String name, Object value) {
-        return findId(value)
-                .filter(id -> mayHaveHadData(name) && !id.equals(remembered.getOrDefault(format.keyOfId(name), id)))
-                .map(any -> new RefusedWrite(
-                        "the check of the " + kind + " " + name,
-                        StepRefusedException.OBJECT_LOST,
-                        "it has another ID, so it was deleted and created again, and its data may be lost. If you have restored it from a dump,"
-                                + " or accept it as it is, remove the annotation "
-                                + Remembered.annotation(format.keyOf(name))
-                                + " from this resource",
-                        /* prunes= */ false));
+    /** Tells whether a listed object has another ID than the one that the resource remembers. */
+    boolean isReplaced(String name, Object value) {
+        String stored = remembered.get(format.keyOfId(name));
+        return stored != null
+                && mayHaveHadData(name)
+                && findId(value).filter(id -> !id.equals(stored)).isPresent();
+    }
+
+    RefusedWrite refuseReplaced(String name) {
+        return new RefusedWrite(
+                "the check of the " + kind + " " + name,
+                StepRefusedException.OBJECT_LOST,
+                "it has another ID, so it was deleted and created again, and its data may be lost. If you have restored it from a dump,"
+                        + " or accept it as it is, remove the annotation " + Remembered.annotation(format.keyOf(name))
+                        + " from this resource",
+                /* prunes= */ false);
     }
 
     boolean mayPrune(String name) {

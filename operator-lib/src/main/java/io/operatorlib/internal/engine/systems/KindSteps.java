@@ -13,7 +13,6 @@ import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.markers.ExternalApply;
 import io.operatorlib.internal.engine.markers.RecordChanges;
-import io.operatorlib.internal.engine.markers.RefusedWrite;
 import io.operatorlib.internal.engine.markers.RunOnce;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.formats.DataRecords;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Compares one plan's objects of a kind with their listing, and adds the actions for the comparisons.
  *
  * <p><b>Guarantees.</b> Only an object that a recent listing shows as the resource's own is changed or deleted. The record of a password
- * is forgotten when its object is missing, so a new or a restored object always gets the password. An object that waits gets no write but its
+ * is forgotten when its object is missing or has another ID, so a new or a restored object always gets the password. An object that waits gets no write but its
  * deletion. An unusable object gets no password, because a refusal would hold back the update that makes it usable.
  */
 final class KindSteps<S, T, D> {
@@ -84,10 +83,11 @@ final class KindSteps<S, T, D> {
         String name = object.name();
         if (listed.containsKey(name)) {
             guard.recordListed(name, findListed(name), () -> ExternalInternals.waits(compare(object)), changes);
-            return;
+        } else {
+            guard.recordMissing(name, changes);
         }
-        guard.recordMissing(name, changes);
-        if (remembered.containsKey(keyOfPassword(name))) {
+        if (remembered.containsKey(keyOfPassword(name))
+                && (!listed.containsKey(name) || guard.isReplaced(name, findListed(name)))) {
             changes.put(keyOfPassword(name), null);
         }
     }
@@ -120,9 +120,8 @@ final class KindSteps<S, T, D> {
                             () -> create(object, wanted, password, steps));
             return Optional.of(object + " exists");
         }
-        Optional<RefusedWrite> replaced = guard.refuseReplaced(name, findListed(name));
-        if (replaced.isPresent()) {
-            steps.add(DeprecatedTypes.stepOf(replaced.get()));
+        if (guard.isReplaced(name, findListed(name))) {
+            steps.add(DeprecatedTypes.stepOf(guard.refuseReplaced(name)));
             return Optional.of(object + " is accepted");
         }
         if (password.isPresent() && ExternalInternals.isUsable(compare(object))) {

@@ -137,7 +137,8 @@ class SoundOperatorsTest {
     @Slow
     void theFailureSaysWhatToDeclareAndThenAllChecksPass(Example example, @TempDir Path folder) {
         var chaos = Chaos.of(Integer.getInteger(Chaos.SEEDS, SEEDS)).into(folder);
-        assertThat(failureOf(() -> chaos.overtakingEdits(example.scenario()))).contains(example.report(), "advice: ");
+        assertThat(failureOf(() -> chaos.overtakingEdits(example.scenario())))
+                .contains(example.report(), "ChaosScenario.ignore");
         var declared = example.declaration().apply(example.scenario());
         assertThat(chaos.every(5).crashPoints(declared).orThrow().runs()).isPositive();
         assertThat(chaos.every(8).missedEvents(declared).orThrow().runs()).isPositive();

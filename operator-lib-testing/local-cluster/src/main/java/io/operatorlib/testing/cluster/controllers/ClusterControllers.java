@@ -1,6 +1,7 @@
 package io.operatorlib.testing.cluster.controllers;
 
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
@@ -60,7 +61,7 @@ public final class ClusterControllers {
     public static ClusterControllers start(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
         var emptier = new NamespaceEmptier(new KubeClient(kubeApi), scheduler, around.kinds(), NAMESPACE_TURN);
         var namespaces = new Namespaces(emptier, around.caPem());
-        var operator = Operator.named("kube-controller-manager")
+        var operator = beginManager()
                 .controller(namespaces.controller())
                 .controller(ReplicaSets.controller())
                 .controller(new Deployments().controller())
@@ -83,12 +84,17 @@ public final class ClusterControllers {
      * simulations, in which each controller costs time.
      */
     public static ClusterControllers ofStorage(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
-        var operator = withStorage(Operator.named("kube-controller-manager"), around);
+        var operator = withStorage(beginManager(), around);
         return new ClusterControllers(
                 operator.start(OperatorEnvironment.of(kubeApi, scheduler)),
                 new GarbageCollector(kubeApi, scheduler, around.kinds()).deletingNamespaces(around.kinds()),
                 null,
                 scheduler);
+    }
+
+    /** The controllers were written for the rules of 0.2. Without the selection, each user's test would log a warning. */
+    private static Operator beginManager() {
+        return Operator.named("kube-controller-manager").defaults(Defaults.V0_2);
     }
 
     private static Operator withStorage(Operator operator, Surroundings around) {
@@ -98,14 +104,14 @@ public final class ClusterControllers {
 
     /** Starts only what tells how many pods may be evicted. */
     public static RunningOperator ofBudgets(KubeApi kubeApi, Scheduler scheduler) {
-        return Operator.named("kube-controller-manager")
+        return beginManager()
                 .controller(DisruptionBudgets.controller())
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 
     /** Starts only what runs pods to their end. */
     public static RunningOperator ofJobs(KubeApi kubeApi, Scheduler scheduler) {
-        return Operator.named("kube-controller-manager")
+        return beginManager()
                 .controller(new Jobs().controller())
                 .controller(new CronJobs().controller())
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
@@ -113,7 +119,7 @@ public final class ClusterControllers {
 
     /** Starts only what creates the pods of Deployments. */
     public static RunningOperator ofDeployments(KubeApi kubeApi, Scheduler scheduler) {
-        return Operator.named("kube-controller-manager")
+        return beginManager()
                 .controller(ReplicaSets.controller().workers(1))
                 .controller(new Deployments().controller().workers(1))
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
@@ -130,7 +136,7 @@ public final class ClusterControllers {
     }
 
     static Operator createWorkloads(Predicate<V1PodSpec> fails) {
-        return Operator.named("kube-controller-manager")
+        return beginManager()
                 .controller(ReplicaSets.controller().workers(1))
                 .controller(new Deployments().controller().workers(1))
                 .controller(new StatefulSets().controller().workers(1))

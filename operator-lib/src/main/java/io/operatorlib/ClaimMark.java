@@ -17,7 +17,7 @@ import java.util.Set;
  * <p>The controller has to {@linkplain Controller#owns(Class) own} the claim, or else to {@linkplain Controller#referencesLocal reference}
  * it and to {@linkplain ControllerOptions#plansMay(Class, String...) declare} the verb {@code patch}.
  *
- * <p>The mark is the annotation {@code done.operatorlib.io/KEY}, with the text of the last success. A claim that was made from a snapshot
+ * <p>The mark is the annotation {@code done.operatorlib.io/KEY}, with the string that was passed for the last success. A claim that was made from a snapshot
  * has data but no mark, so the work waits until a user has set the annotation. An empty value means "not done".
  *
  * @see Rollout#onceOn
@@ -45,12 +45,15 @@ public final class ClaimMark {
      * Reads a mark of claims that hold copies of the same data, as those of a replicated database. The work begins when all of them
      * exist. It is done as long as one of them has the mark, and a new replica's claim then gets the mark too. For shards, which hold
      * different data, use a mark with its own key for each claim.
+     *
+     * <p>Pass at least one name even while the database has no replicas, or the step waits. If a user sets the marks by hand, the first
+     * claim by name decides.
      */
     public static ClaimMark of(Observed<?, ?> seen, String key, Set<String> replicas) {
         return new ClaimMark(new MarkedClaims(seen, key, replicas, seen.findClaims()));
     }
 
-    /** The text for which the work has last succeeded; empty if it has not, or if no claim exists. */
+    /** The string for which the work has last succeeded; empty if it has not, or if no claim exists. */
     public Optional<String> text() {
         return claims.text();
     }

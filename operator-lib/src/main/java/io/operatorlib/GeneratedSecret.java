@@ -111,14 +111,14 @@ public final class GeneratedSecret {
     }
 
     /**
-     * Draws new values each time that this text changes. Call it in every plan, with an empty text while no rotation is requested.
+     * Draws new values each time that this string changes. Call it in every plan, with an empty string while no rotation is requested.
      *
      * <pre>{@code
      * secret.rotatedPer(seen.meta().annotations().getOrDefault("example.com/rotate", ""))
      * }</pre>
      *
-     * <p>One patch writes the new values and records the text, so a crash causes no second rotation. Later steps see the new values.
-     * The first text that an existing Secret gets from a resource is only recorded, and an empty text never rotates. A Secret that a
+     * <p>One patch writes the new values and records the string, so a crash causes no second rotation. Later steps see the new values.
+     * The first string that an existing Secret gets from a resource is only recorded, and an empty string never rotates. A Secret that a
      * user has supplied stays as it is.
      *
      * @throws IllegalStateException if the Secret is immutable
@@ -132,7 +132,7 @@ public final class GeneratedSecret {
     }
 
     /**
-     * The text of {@link #rotatedPer}; empty if that was not called.
+     * The argument of {@link #rotatedPer}; empty if that was not called.
      *
      * @hidden
      */

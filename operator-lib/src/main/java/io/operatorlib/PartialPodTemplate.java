@@ -56,7 +56,7 @@ public final class PartialPodTemplate {
     /**
      * What is wrong with this template: unknown fields, values of another type, and items without their merge key.
      *
-     * @return texts that begin with a path, such as {@code spec.containers[app].resource is not a field: did you mean
+     * @return messages that begin with a path, such as {@code spec.containers[app].resource is not a field: did you mean
      *     resources?}; none if the template can be merged
      */
     public List<String> problems() {
@@ -75,6 +75,9 @@ public final class PartialPodTemplate {
 
     /**
      * Returns the operator's template with this one merged over it. The argument is neither changed nor shared.
+     *
+     * <p>Build the argument with chained setters. Double braces, as in <code>new V1Probe() {{ ... }}</code>, create an anonymous
+     * class, which the library does not write.
      *
      * @throws IllegalStateException if this template has {@link #problems()}
      */

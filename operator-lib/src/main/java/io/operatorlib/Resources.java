@@ -53,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The results are ordinary client-java models, so you can set further fields before you apply them. {@link Pods}
  * builds the parts of a pod, and {@link #contentHash(List)} helps to restart pods when their configuration changes.
+ *
+ * <p>For any other kind, such as a PodDisruptionBudget, build client-java's model yourself, with {@link Observed#childMeta} as its metadata.
  */
 public final class Resources {
     /** 128 bits: no collision by chance, and short enough for a label. */

@@ -126,6 +126,9 @@ public final class Rollout {
     /**
      * Leaves {@code spec.replicas} of a Deployment or StatefulSet to an autoscaler. The desired value counts only when the
      * workload is created, or after the operator itself has set it to 0. Otherwise an existing workload keeps its replicas.
+     * The exception for 0 is needed because an autoscaler does not wake a workload without replicas.
+     *
+     * <p>A rollout whose workload has no {@code replicas} also keeps the number that it finds, without this call.
      */
     public Rollout autoscaled() {
         require("autoscaled", "Deployment", "StatefulSet");
@@ -135,7 +138,10 @@ public final class Rollout {
     /**
      * Replaces a StatefulSet if an immutable field has to change, such as {@code volumeClaimTemplates}. Its pods and claims
      * stay as they are, and the new StatefulSet adopts the pods. Nothing is deleted if the selector would change, or if the API
-     * server would refuse the new StatefulSet. The condition {@code WorkloadsUpToDate} names pods and claims that lack the change.
+     * server refuses a dry run of the new StatefulSet, because the pods could then be left without a StatefulSet.
+     *
+     * <p>During the replacement, {@code Reconciled} has the reason {@code Replacing}. Afterwards the condition
+     * {@code WorkloadsUpToDate} names pods and claims that lack the change.
      */
     public Rollout replaceable() {
         require("replaceable", "StatefulSet");
@@ -143,10 +149,10 @@ public final class Rollout {
     }
 
     /**
-     * Runs a Job again only when this text changes, rather than at each change of the Job's spec. The resource remembers the success.
+     * Runs a Job again only when this string changes, rather than at each change of the Job's spec. The resource remembers the success.
      * If the Job's result is on a volume, as that of an import, use {@link #onceOn}.
      *
-     * <p>The last success counts until the Job of another text succeeds. So if a user mistypes the text and then
+     * <p>The last success counts until the Job of another string succeeds. So if a user mistypes the string and then
      * reverts the edit, the work is not repeated. With {@link Defaults#V0_4}, a failed Job also runs again when its spec changes.
      */
     public Rollout oncePer(String input) {
@@ -156,7 +162,7 @@ public final class Rollout {
 
     /**
      * As {@link #oncePer}, for a Job whose result is on a volume: the claim remembers the success. The Job runs when the claim exists
-     * and its mark has another text. For an import, pass the name of the source, so that a new image does not repeat the import.
+     * and its mark has another value. For an import, pass the name of the source, so that a new image does not repeat the import.
      *
      * <p>A new release of your operator can replace {@code oncePer(text)} by this call. If the Job keeps its name and its text, neither
      * the upgrade nor its rollback runs the Job again. Needs {@link Defaults#V0_3} or later.
@@ -175,7 +181,10 @@ public final class Rollout {
         }
     }
 
-    /** Tells whether all pods have the desired spec and are available, and former pods have stopped; for a Job, whether it has succeeded. */
+    /**
+     * Tells whether all pods have the desired spec and are available, and former pods have stopped; for a Job, whether it has succeeded.
+     * If a StatefulSet has a partition, the pods below the partition may keep their former spec.
+     */
     public boolean complete() {
         return progress.get().complete();
     }

@@ -28,7 +28,21 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a database and its user on a PostgreSQL server outside Kubernetes, and can back the database up before it is dropped. */
+/**
+ * Keeps a database and its user on a PostgreSQL server outside Kubernetes, and can back the database up before it is dropped.
+ *
+ * <p>Before the last backup, the cleanup applies the database once more, to make sure that it accepts connections. The Secret with the
+ * password is retained, so that a deletion in the foreground leaves it for the backup. The cleanup deletes it in its last step.
+ *
+ * <h2>If an administrator has renamed the database</h2>
+ *
+ * <p>The operator does not find a renamed database, so it neither backs it up nor drops it. The deletion of the resource then waits,
+ * because PostgreSQL refuses to drop the role that owns the database. The condition {@code Reconciled} names the database.
+ *
+ * <p>To end the deletion, drop the database yourself. If you want to keep it, connect to it as a superuser, and give it and its tables to
+ * another role with {@code REASSIGN OWNED}. Do not rename it back: the cleanup has already ended, so the library would drop the database
+ * without a backup.
+ */
 final class DatabaseOperator {
     /** @param server the name of a Secret with the keys {@code url}, {@code user} and {@code password} of an administrator */
     record DatabaseSpec(

@@ -126,6 +126,7 @@ final class WikiOperator {
     }
     // endregion
 
+    // region wiki-database
     private static V1StatefulSet database(Observed<WikiSpec, WikiStatus> seen) {
         var claim = Resources.persistentVolumeClaim(
                 new V1ObjectMeta().name("data"), seen.spec().storage(), null);
@@ -136,12 +137,15 @@ final class WikiOperator {
         requireNonNull(set.getSpec()).serviceName(seen.meta().name() + "-db").addVolumeClaimTemplatesItem(claim);
         return set;
     }
+    // endregion
 
+    // region wiki-job
     private static V1Job migrationJob(Observed<WikiSpec, WikiStatus> seen, String image) {
         return new V1Job()
                 .metadata(seen.childMeta("migration"))
                 .spec(new V1JobSpec().template(pods(seen, "migration", image, "Never")));
     }
+    // endregion
 
     private static V1Deployment web(Observed<WikiSpec, WikiStatus> seen) {
         var template = pods(seen, "web", seen.spec().image(), "Always");
@@ -152,6 +156,7 @@ final class WikiOperator {
         return Resources.service(seen.childMeta("metrics"), labels(seen, "web"), Map.of("metrics", 9000));
     }
 
+    // region wiki-pods
     private static V1PodTemplateSpec pods(Observed<?, ?> seen, String role, String image, String restart) {
         var login = new V1EnvFromSource()
                 .secretRef(new V1SecretEnvSource().name(seen.meta().name() + "-login"));
@@ -166,4 +171,5 @@ final class WikiOperator {
     private static Map<String, String> labels(Observed<?, ?> seen, String role) {
         return Map.of("example.com/wiki", seen.meta().name(), "example.com/role", role);
     }
+    // endregion
 }

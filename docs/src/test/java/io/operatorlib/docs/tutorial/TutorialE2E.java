@@ -51,7 +51,7 @@ class TutorialE2E {
     /** Only a run with {@code -Drelease} may record a revision. */
     private static final String RECORDS_NOTHING = " && test ! -e crd-revisions.txt";
 
-    /** The later pages continue in the project of the first. The second ends by showing that no pod has restarted. */
+    /** The later pages continue in the project of the first. The last ends by showing that no pod has restarted. */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES) // the usual ten for each page
     void yourFirstOperatorAndItsApiChange(@TempDir Path place) throws Exception {
@@ -67,8 +67,8 @@ class TutorialE2E {
         String maven = MAVEN_JVM + " -Duser.home=" + place.resolve("home");
         var pages = List.of(
                 "getting-started/first-operator",
-                "getting-started/first-api-change",
-                "getting-started/first-external-system");
+                "getting-started/first-external-system",
+                "getting-started/first-api-change");
         follow(pages, user, place, work, clone, Map.of("MAVEN_OPTS", maven));
 
         assertThat(work.resolve("website-operator/.gitattributes")).content().contains("eol=lf");

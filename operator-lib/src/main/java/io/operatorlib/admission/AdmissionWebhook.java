@@ -103,6 +103,8 @@ public final class AdmissionWebhook<S> {
      *
      * <p>The object may have your changes already: as a copy of an admitted one, or because the webhook is {@link #reinvoked}. So check first.
      *
+     * <p>In the API server's messages, this function's webhook has a name that begins with {@code merge}, as in {@code merge.pods.sidecar-operator}.
+     *
      * @throws IllegalStateException if there is such a function already, or one for {@link #merges}, or the kind is a custom one
      */
     public AdmissionWebhook<S> edits(Function<AdmissionRequest<S>, S> function) {
@@ -190,7 +192,7 @@ public final class AdmissionWebhook<S> {
     /**
      * Also calls the functions when only a label or an annotation with one of these keys is added, changed or removed.
      *
-     * @throws IllegalArgumentException if a text cannot be such a key
+     * @throws IllegalArgumentException if a string cannot be such a key
      */
     public AdmissionWebhook<S> watchesMetadata(String... keys) {
         Stream.of(keys).forEach(key -> Names.requireQualified("a label or an annotation", key));

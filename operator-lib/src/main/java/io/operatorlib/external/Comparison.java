@@ -12,7 +12,7 @@ import java.util.Objects;
  *         .updateIf(found.nodes() != wanted.nodes(), "number of nodes")
  * }</pre>
  *
- * <p>The texts appear in conditions, so they must hold no password. Comparisons are equal if the same rule has decided them.
+ * <p>The strings of the rules appear in conditions, so they must hold no password. Comparisons are equal if the same rule has decided them.
  */
 public final class Comparison {
     private static final Comparison AS_WANTED = new Comparison(Need.NOTHING, "", /* usable= */ true);

@@ -90,7 +90,7 @@ public final class ExternalSystem<S, T> {
      * system.server(app -> app.meta().namespace() + "/" + app.spec().brokerSecret())
      * }</pre>
      *
-     * @param key a pure function that gives the same text for all resources of one server, in any namespace
+     * @param key a pure function that gives the same string for all resources of one server, in any namespace
      */
     public ExternalSystem<S, T> server(Function<Resource<S, T>, String> key) {
         return new ExternalSystem<>(settings.withServer(key));

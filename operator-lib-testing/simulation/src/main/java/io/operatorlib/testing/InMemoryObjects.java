@@ -12,6 +12,9 @@ import java.util.TreeMap;
 /**
  * An external system in memory, for one kind. All owners share one set of names, and each object is tagged with its owner. Give it to a
  * simulated operator with {@link SimulatedKind}.
+ *
+ * <p>If your system marks owners with prefixes, chooses IDs, or has objects that depend on each other, write an in-memory {@link ExternalClient}
+ * of your own instead.
  */
 public final class InMemoryObjects<D> implements ExternalClient<D> {
     private final Map<String, D> values = new TreeMap<>();

@@ -90,6 +90,11 @@ public final class SimulatedKind<D> {
 
     /**
      * The same kind, whose system fills in what it chooses: the defaults of missing settings, an ID, or the state of a usable object.
+     * The checks then fail if the operator keeps updating an object because of such a value.
+     *
+     * <pre>{@code
+     * simulated.fillsIn(cache -> new Cache(cache.nodes(), Objects.requireNonNullElse(cache.window(), "sunday"), "available"))
+     * }</pre>
      *
      * @param stored gives the value that the system stores for a wanted one, at each creation and each update. So for a kind that is
      *     {@linkplain ExternalKind#identifiedBy identified by} its ID, fill in a constant, or choose the IDs in a client of your own

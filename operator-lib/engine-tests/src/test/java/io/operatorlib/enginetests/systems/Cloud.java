@@ -55,11 +55,13 @@ record Cloud(Sim sim, SimCluster cluster, InMemoryObjects<Database> databases) {
 
     static Cloud in(Sim sim, ExternalKind<Database> kind, boolean withPassword, Duration busy) {
         var databases = new InMemoryObjects<Database>();
+        // region slow-cloud
         var simulated = SimulatedKind.of(sim, kind, databases)
                 .listingDelay(LAG)
                 .busyFor(busy, each -> new Database(each.size(), each.window(), "busy", each.token()))
                 .fillsIn(each -> new Database(
                         each.size(), Objects.requireNonNullElse(each.window(), "sunday"), "available", TOKEN));
+        // endregion
         var cluster = SimCluster.running(sim, ports -> {
             var system = ExternalSystem.of(APP, "example.com/cloud", meta -> "east/" + meta.key())
                     .kind(kind, simulated.client(ports))

@@ -41,7 +41,10 @@ public final class Installation {
         this.settings = settings;
     }
 
-    /** An installation that has only what follows from the operator's definition. */
+    /**
+     * An installation that has only what follows from the operator's definition. To keep the settings that an operator
+     * already has, begin with {@link Operator#installation()} instead.
+     */
     public static Installation defaults() {
         return new Installation(ImmutableInstallSettings.of(""));
     }
@@ -59,7 +62,7 @@ public final class Installation {
     /**
      * Passes a value of the chart to the operator, if a user has changed it. Otherwise the variable is not set.
      *
-     * @param value a top-level text, number or boolean, which {@link #chartFile} adds to {@code values.yaml}
+     * @param value a top-level string, number or boolean, which {@link #chartFile} adds to {@code values.yaml}
      */
     public Installation envFromValue(String name, String value) {
         return new Installation(settings.withValueVariables(

@@ -186,7 +186,8 @@ public final class Crd {
 
     /**
      * Sets the release of your operator in which the CRD changed last, for example {@code 1.4.0}. An operator leaves a CRD
-     * of a newer release as it is.
+     * of a newer release as it is. It compares releases only if the {@linkplain #revision revisions} are equal, or if the
+     * installed CRD has no revision.
      */
     public Crd release(String text) {
         return with(settings.withRelease(Release.of(text)));
@@ -243,15 +244,17 @@ public final class Crd {
     }
 
     /**
-     * Accepts that this {@linkplain #revision revision} allows fewer values than the one before: by a rule, a bound, a pattern, an enum
-     * or a required field. The build and the start refuse such a change without this call, and print the call.
+     * Accepts that this {@linkplain #revision revision} allows fewer values than the one before: by a rule, a bound, a pattern, a format,
+     * an enum, a required field or the keys of a list. The build and the start refuse such a change without this call, and print the call.
      *
      * <pre>{@code
      * Crd.hub(SHOP).revision(5).acceptNarrowing(5)
      * }</pre>
      *
-     * <p>Stored objects keep their values, and the leader logs those that have become invalid. A removed field or another type is still
-     * refused. Keep the call in later releases, for users who skip this one; it accepts no change of a later revision.
+     * <p>Stored objects keep their values, and the leader logs those that have become invalid. A removed field, another type,
+     * and a field that no longer keeps {@code null} or unknown values are still refused.
+     *
+     * <p>Keep the call in later releases, for users who skip this one; it accepts no change of a later revision.
      *
      * @param revision for a CRD without revisions, a higher number than in the last release
      * @throws IllegalArgumentException if the number is not positive
@@ -338,7 +341,13 @@ public final class Crd {
         return with(settings.withDefaultStatus(true));
     }
 
-    /** Sets further names that kubectl accepts, for example {@code po} for pods. */
+    /**
+     * Sets further names that kubectl accepts, for example {@code po} for pods.
+     *
+     * <p>Choose names that no other CRD of the group has, because a first installation waits until all names are free. If a
+     * later release adds a name that is taken, the API server serves the kind without that name, and the operator logs the
+     * conflict at its next start.
+     */
     public Crd shortNames(String... shortNames) {
         requireGenerated();
         return with(settings.withShortNames(List.of(shortNames)));

@@ -106,7 +106,7 @@ final class ArgoHealthTest {
     }
 
     private static String readScriptOfManual() throws IOException {
-        return Files.readString(Checkout.file("docs/operations/deploy.md"))
+        return Files.readString(Checkout.file("docs/operations/helm-and-gitops.md"))
                 .split("```lua", -1)[1]
                 .split("```", -1)[0];
     }

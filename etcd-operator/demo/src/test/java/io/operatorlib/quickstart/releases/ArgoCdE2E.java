@@ -116,7 +116,7 @@ class ArgoCdE2E {
         argo.write(
                 "../health.yaml",
                 "data:\n  resource.customizations.health.etcd.database.coreos.com_EtcdCluster: |\n"
-                        + quote("docs/operations/deploy.md", "(?s)```lua\n(.*?)```")
+                        + quote("docs/operations/helm-and-gitops.md", "(?s)```lua\n(.*?)```")
                                 .indent(4));
         argo.run("kubectl -n argocd patch configmap argocd-cm --type=merge --patch-file ../health.yaml");
     }

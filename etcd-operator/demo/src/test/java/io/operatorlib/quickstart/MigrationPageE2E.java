@@ -37,7 +37,7 @@ import testsupport.Slow;
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
 class MigrationPageE2E {
-    private static final Path PAGE = BuildOutput.file("docs/etcd-operator/migrate-from-statefulset.md");
+    private static final Path PAGE = BuildOutput.file("docs/etcd-operator/migrate-with-manifests.md");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```$");
 
     /** It has the characters that a shell, the kubelet or etcdctl would interpret. */

@@ -170,6 +170,17 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-surefire-plugin</artifactId>
+          <configuration>
+            <excludes>
+              <exclude>**/*$*</exclude>
+              <!-- Users copy it, so it cannot be @Slow. It runs nightly and by name; the slow tests have WikiSampledChecksTest. -->
+              <exclude>**/WikiChaosTest.java</exclude>
+            </excludes>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
             <properties>
@@ -189,6 +200,23 @@
         <sample.excluded/>
         <sample.frameworks>true</sample.frameworks>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <excludes combine.self="override">
+                  <exclude>**/*$*</exclude>
+                  <!-- WikiChaosTest makes the same runs here -->
+                  <exclude>**/WikiSampledChecksTest.java</exclude>
+                </excludes>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <id>e2e</id>

@@ -158,13 +158,20 @@ public final class TestReports {
                 checkReport(module, name, part == Part.VERIFY ? Part.SIMULATIONS : part);
             }
         } else {
-            if (!MARKED_CLASS.matcher(text).find() || text.contains("@ShortCase")) {
+            boolean later = MARKED_CLASS.matcher(text).find() || isExcludedByPom(module, name);
+            if (!later || text.contains("@ShortCase")) {
                 checkReport(module, name, part);
             }
             if (LARGE_ONLY.matcher(text).find()) {
                 checkReport(module, name, Part.SIMULATIONS);
             }
         }
+    }
+
+    /** A class that users copy can have none of our annotations, so its module's POM keeps it out of the gate. */
+    private static boolean isExcludedByPom(Path module, String name) {
+        return read(module.resolve("pom.xml"))
+                .contains("<exclude>**/" + name.substring(name.lastIndexOf('.') + 1) + ".java</exclude>");
     }
 
     /** Looks at the superclass, if that is in the same package. */

@@ -126,6 +126,15 @@ class TestReportsTest {
     }
 
     @Test
+    void aClassThatItsPomExcludesNeedNotRunInTheGate() throws IOException {
+        write("a/b/pom.xml", "<exclude>**/OneTest.java</exclude>");
+        source("OneTest", "");
+        source("TwoTest", "");
+
+        assertThat(problems()).containsExactly("p.TwoTest has not run");
+    }
+
+    @Test
     void anInheritedSlowMethodMustRunToo() throws IOException {
         source("Cases", "abstract class Cases {\n    @Slow\n");
         source("OneIT", "class OneIT extends Cases {}");

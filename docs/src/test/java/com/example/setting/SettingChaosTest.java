@@ -3,7 +3,6 @@ package com.example.setting;
 import static com.example.setting.SettingOperator.SETTING;
 
 import com.example.setting.SettingOperator.SettingSpec;
-import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
@@ -22,10 +21,7 @@ class SettingChaosTest {
                 .given(SettingContract.POD.formatted("store"))
                 .given(SETTING, "color", new SettingSpec("store", "etcd", "red"))
                 .edit("another value", SETTING, "color", spec -> new SettingSpec("store", "etcd", "blue"))
-                .eventually(
-                        "the values are stored",
-                        cluster -> cluster.get("/apis/example.com/v1/namespaces/default/settings/color").stream()
-                                .allMatch(setting -> SimCluster.holds(setting, "Ready")));
+                .eventually("the values are stored", cluster -> cluster.isReady(SETTING, "color"));
         return Checks.V0_6.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(5));
     }

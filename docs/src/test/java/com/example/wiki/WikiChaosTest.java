@@ -4,33 +4,27 @@ import static com.example.wiki.WikiOperator.WIKI;
 
 import com.example.wiki.WikiOperator.WikiSpec;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import testsupport.Slow;
 
-/** A sample of each check's runs; {@code -Doperatorlib.sim.every=1} runs all. */
-@Slow
+// region wiki-chaos-test
 class WikiChaosTest {
-
-    @TestFactory
-    Stream<DynamicTest> itPassesAllChecks() {
-        var scenario = ChaosScenario.ofOperator("wiki", WikiOperator::operator)
+    static ChaosScenario<SimCluster> scenario() {
+        return ChaosScenario.ofOperator("wiki", WikiOperator::operator)
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
                 .given(WIKI, "team", new WikiSpec("wiki:1", "1Gi", true))
                 .edit("upgrade", WIKI, "team", spec -> new WikiSpec("wiki:2", spec.storage(), spec.metrics()))
                 .edit("no metrics", WIKI, "team", spec -> new WikiSpec(spec.image(), spec.storage(), false))
-                .eventually(
-                        "the wiki is ready",
-                        cluster -> SimCluster.holds(
-                                cluster.get("/apis/example.com/v1/namespaces/default/wikis/team")
-                                        .orElseThrow(),
-                                "Ready"));
-        return Checks.V0_6.tests(
-                scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
+                .eventually("the wiki is ready", cluster -> cluster.isReady(WIKI, "team"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> itPassesAllChecks() {
+        return Checks.V0_6.tests(scenario());
     }
 }
+// endregion

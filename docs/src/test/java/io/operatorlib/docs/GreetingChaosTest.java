@@ -111,10 +111,21 @@ class GreetingChaosTest {
     }
 
     @Slow
-    // region replicas
     @ChaosTest
     void onlyTheLeaderWrites(Chaos chaos) {
-        chaos.play(ChaosScenario.replicated(
+        chaos.play(twoReplicas());
+    }
+
+    @Slow
+    @TestFactory
+    Stream<DynamicTest> twoReplicasPassAllChecks() {
+        return Checks.V0_6.tests(
+                twoReplicas(), Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
+    }
+
+    // region replicas
+    static ChaosScenario<SimCluster> twoReplicas() {
+        return ChaosScenario.replicated(
                         "greeting-replicas",
                         "/apis/coordination.k8s.io/v1/namespaces/default/leases/greeting-operator",
                         ports -> GreetingOperator.operator()
@@ -123,7 +134,7 @@ class GreetingChaosTest {
                                 .start(ports.environment()))
                 .given(GREETING, "hello", new GreetingSpec("hello"))
                 .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
-                .eventually("the page shows the text", GreetingChaosTest::showsTheText));
+                .eventually("the page shows the text", GreetingChaosTest::showsTheText);
     }
     // endregion
 

@@ -2,32 +2,39 @@ package com.example.shop;
 
 import static com.example.shop.ShopOperator.SHOP;
 
-import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.cluster.SimulatedStorage;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 import testsupport.Slow;
 
 @Slow
 class ShopChaosTest {
     // region chaos
-    @ChaosTest(seeds = 1)
-    void aShopFollowsItsCurrency(Chaos chaos) {
+    static SimCluster startCluster(Sim sim) {
         var billing = new Accounts();
+        var cluster = SimCluster.running(sim, ports -> ShopOperator.operator(billing));
+        SimulatedStorage.addTo(cluster);
+        SimulatedWorkloads.addTo(cluster);
+        return cluster;
+    }
 
-        chaos.play(ChaosScenario.ofOperator("shop", () -> ShopOperator.operator(billing))
-                .setup((sim, cluster, choice) -> {
-                    SimulatedStorage.addTo(cluster);
-                    SimulatedWorkloads.addTo(cluster);
-                })
+    @TestFactory
+    Stream<DynamicTest> aShopFollowsItsCurrency() {
+        var scenario = ChaosScenario.ofFixture("shop", ShopChaosTest::startCluster, cluster -> cluster)
                 .given(SHOP, "a", new Shop.Spec("USD"))
                 .edit("another currency", SHOP, "a", spec -> new Shop.Spec("EUR"))
                 .eventually(
                         "the status shows it",
                         cluster -> cluster.get(SHOP, "a")
                                 .filter(shop -> new Shop.Status(shop.spec().currency()).equals(shop.status()))
-                                .isPresent()));
+                                .isPresent());
+        return Checks.V0_6.tests(scenario);
     }
     // endregion
 }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * -Doperatorlib.chaos.seeds=500} overrides the number of seeds. The test fails if it gets a report with failures, and calls
  * neither {@code orThrow()} nor {@code failures()} on it.
  *
+ * <p>Use this form to run single checks. Most tests run all of them with {@link Checks#tests(ChaosScenario)}.
+ *
  * <pre>{@code
  * @ChaosTest
  * void thePageAlwaysShowsTheText(Chaos chaos) {

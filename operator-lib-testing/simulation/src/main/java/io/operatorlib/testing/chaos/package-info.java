@@ -1,7 +1,8 @@
 /**
- * A {@link io.operatorlib.testing.chaos.ChaosTest} describes an operator in a
- * {@link io.operatorlib.testing.chaos.ChaosScenario}, and lets {@link io.operatorlib.testing.chaos.Chaos} run it with injected
- * faults. {@link io.operatorlib.testing.chaos.Fault} adds your own.
+ * Chaos tests, which run an operator in a simulation with injected faults. Describe the use of your operator in a {@link
+ * io.operatorlib.testing.chaos.ChaosScenario}, and pass it to {@link io.operatorlib.testing.chaos.Checks#V0_6}, which makes a
+ * JUnit test for each check. {@link io.operatorlib.testing.chaos.Fault} adds a fault of your own. To run a single check, use
+ * {@link io.operatorlib.testing.chaos.ChaosTest}.
  */
 @NullMarked
 package io.operatorlib.testing.chaos;

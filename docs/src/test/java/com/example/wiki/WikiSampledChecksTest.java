@@ -1,0 +1,23 @@
+package com.example.wiki;
+
+import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.Checks;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import testsupport.Slow;
+
+/**
+ * A sample of the runs of {@link WikiChaosTest}. Users copy that class, so it has neither a sample nor an annotation of this
+ * repository. The module's pom runs it only in the nightly build, and by name.
+ */
+@Slow
+class WikiSampledChecksTest {
+
+    @TestFactory
+    Stream<DynamicTest> itPassesAllChecks() {
+        return Checks.V0_6.tests(
+                WikiChaosTest.scenario(),
+                Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
+    }
+}

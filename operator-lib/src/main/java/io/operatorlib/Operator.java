@@ -236,7 +236,7 @@ public final class Operator {
 
     /**
      * Adapts the {@link #installManifest} and the Helm chart, for example with an image, variables or further
-     * permissions.
+     * permissions. It replaces the installation of an earlier call; to add to that one, begin with {@link #installation()}.
      */
     public Operator installation(Installation other) {
         return new Operator(parts.withInstallation(other));

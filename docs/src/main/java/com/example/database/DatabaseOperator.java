@@ -55,7 +55,7 @@ final class DatabaseOperator {
     record DatabaseStatus(String name, @Nullable Long oid) {}
 
     // region external-kinds
-    /** A user is a member of a group. A group has an empty text there, and cannot log in. */
+    /** A user is a member of a group. A group has an empty string there, and cannot log in. */
     record Role(String memberOf, int connections) {}
 
     /** The server chooses the OID. */

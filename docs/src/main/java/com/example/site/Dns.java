@@ -7,7 +7,7 @@ import java.time.Duration;
 
 /** The DNS service: an external system, behind an interface so that tests can replace it. */
 interface Dns {
-    /** External state: the address that a host name points to, or an empty text. */
+    /** External state: the address that a host name points to, or an empty string. */
     record DnsRecord(String address) {}
 
     /** External actions. */

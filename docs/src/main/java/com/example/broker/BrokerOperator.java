@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /** Runs a message broker, with a password from a Secret of the user. The image is a placeholder. */
 final class BrokerOperator {
     // region broker-types
-    record BrokerSpec(String secret, @Minimum(1) @Default("1") int replicas) {}
+    record BrokerSpec(
+            String secret, @Minimum(1) @Default("1") int replicas) {}
 
     record BrokerStatus(String address) {}
 

@@ -255,6 +255,8 @@ class ReplacedObjectsTest {
     void theIdHasAKeyOfItsOwn() {
         start();
 
-        assertThat(readRecords()).isEqualTo(Map.of("e21eaa39-840a31d1-11acaa71", "listed", "e21eaa39-id-840a31d1-11acaa71", "862b9cd35b22feef"));
+        assertThat(readRecords())
+                .isEqualTo(Map.of(
+                        "e21eaa39-840a31d1-11acaa71", "listed", "e21eaa39-id-840a31d1-11acaa71", "862b9cd35b22feef"));
     }
 }

@@ -188,6 +188,40 @@ class DeletedClaimsTest {
     }
 
     @Test
+    void aLearnerWhoseClaimIsDeletedBeforeItsFirstStartIsReplaced() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = start(sim, 1);
+            var storageClass = cluster.kubernetes().get(CLASS + "/fixed").orElseThrow();
+            storageClass.add("metadata", Json.parse("{name: fixed}"));
+            cluster.kubernetes().delete(CLASS + "/fixed");
+            cluster.faults().deleteAllClaims();
+            sim.pass(Duration.ofMinutes(1));
+
+            var old = cluster.faults().deleteAllClaims();
+            assertThat(old).hasSize(2);
+            sim.pass(A_MOMENT);
+            cluster.kubernetes().create(CLASS, storageClass.toString());
+            arrives(cluster, old);
+        }
+    }
+
+    @Test
+    void aHibernationDoesNotCountOnVolumesThatHaveLostTheirContent() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = start(sim, 3);
+            var members = cluster.model().running(process -> true);
+            String last = members.get(0).flags.name();
+            cluster.kubernetes().delete(TestCluster.CLAIMS + "/" + last);
+            members.subList(1, 3).forEach(cluster.faults()::emptyVolume);
+            sim.pass(Duration.ofMinutes(1));
+
+            cluster.resize(0);
+            sim.pass(Duration.ofMinutes(1));
+            assertThat(cluster.state().condition("Ready")).contains("QuorumLost", "member: " + last);
+        }
+    }
+
+    @Test
     void theClusterCanBeDeleted() {
         try (var sim = Sim.seeded(1)) {
             var cluster = start(sim, 3);

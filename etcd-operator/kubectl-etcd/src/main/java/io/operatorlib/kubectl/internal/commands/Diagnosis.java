@@ -38,7 +38,7 @@ final class Diagnosis {
 
     /** The conditions that make a cluster unhealthy when they are false, the most telling first. */
     private static final List<String> VITAL =
-            List.of("Ready", "Available", "DataConsistent", "SpecAccepted", "Reconciled");
+            List.of("Ready", "Available", "DataConsistent", "ClaimsIntact", "SpecAccepted", "Reconciled");
 
     private final Kubectl kubectl;
     private final Doc cluster;

@@ -100,6 +100,7 @@ class StatusCommandTest {
         "Available,NoSpace,4,compactWhenFull",
         "DataConsistent,MemberCorrupt,3,etcd replace db db-b",
         "SpecAccepted,EditRefused,3,edit etcd db",
+        "ClaimsIntact,ClaimTerminating,3,describe etcd db",
         "Ready,DataLost,3,etcd restore db",
         "Ready,OfALaterRelease,3,describe etcd db"
     })

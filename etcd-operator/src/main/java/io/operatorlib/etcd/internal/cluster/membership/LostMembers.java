@@ -55,16 +55,14 @@ public record LostMembers(MemberInventory inventory, BootstrapRecord record, Mem
     private boolean isLost(Member member, List<Member> members) {
         var pod = inventory.pods().get(member.name());
         boolean silent = member.state() == MemberState.VOTER_SILENT || member.state() == MemberState.LEARNER_STARTING;
-        // before its first start, a member has no data to lose
-        if (!silent
-                || pod == null
-                || membership
-                        .member(member.id())
-                        .filter(Membership.Member::started)
-                        .isEmpty()) {
+        if (!silent || pod == null) {
             return false;
         }
         boolean claimDeleted = inventory.claims().containsKey(member.name()) && !inventory.keptOnVolume(member.name());
+        // before its first start, a member has no data to lose. But the kubelet mounts no claim that was deleted
+        if (membership.member(member.id()).filter(Membership.Member::started).isEmpty()) {
+            return claimDeleted;
+        }
         boolean stranded =
                 deadline(pod).filter(time -> !inventory.now().isBefore(time)).isPresent();
         return pod.health().withoutData() || claimDeleted || (stranded && runsElsewhere(member, members));

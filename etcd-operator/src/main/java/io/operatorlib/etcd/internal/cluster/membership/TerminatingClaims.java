@@ -44,6 +44,9 @@ public record TerminatingClaims(MemberInventory inventory, List<String> voters, 
     public boolean areIndispensable() {
         long others = voters.stream()
                 .filter(name -> inventory.usesVolume(name) ? inventory.keptOnVolume(name) : inventory.stays(name))
+                .map(name -> Optional.ofNullable(inventory.pods().get(name)))
+                .filter(pod ->
+                        pod.filter(any -> any.health().unreadySinceDataLoss()).isEmpty())
                 .count();
         return exist() && others < Quorum.of(voters.size());
     }

@@ -38,7 +38,17 @@ record ClusterView(
     /** The instances for which the commits of this primary should wait. */
     List<String> standbys(String primary) {
         var replicas = designation.members().stream().filter(member -> !member.equals(primary));
-        return spec.isSynchronous() ? replicas.toList() : List.of();
+        return spec.isSynchronous()
+                ? replicas.filter(member -> !isJoining(member)).toList()
+                : List.of();
+    }
+
+    /** Tells whether an instance is to replace another one, and has not streamed yet. Nothing waits for it: it may never start. */
+    private boolean isJoining(String member) {
+        return designation.members().indexOf(member) >= spec.instances()
+                && !designation.synchronous().contains(member)
+                && !member.equals(designation.primary())
+                && !state(member).data().streaming();
     }
 
     boolean hasClusterData(InstanceState state) {

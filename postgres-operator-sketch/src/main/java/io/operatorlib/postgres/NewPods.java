@@ -8,6 +8,7 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.postgres.PodTemplate.Change;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,19 +60,33 @@ final class NewPods {
                 .delete(seen.owned(V1Pod.class, instance).orElseThrow());
     }
 
-    /** Deletes the claims that wait in vain for storage that the user has corrected since. Without a volume, they have no data. */
+    /**
+     * Deletes the claims that wait in vain for storage that the user has corrected since, and the pods whose claims were deleted
+     * before they had a volume. Without a volume, they have no data.
+     */
     Plan<PostgresStatus> replaceUnboundClaims(Plan<PostgresStatus> plan) {
         var storage = seen.spec().storage();
+        var outdated = new HashSet<String>();
         for (var claim : seen.owned(V1PersistentVolumeClaim.class)) {
             if (storage != null && InstancePod.isUnboundFor(claim, storage)) {
                 plan = isDeleting(claim) ? plan : plan.deleteUnchanged(claim);
-                plan = seen.owned(V1Pod.class, InstancePod.name(claim))
-                        .filter(pod -> !isDeleting(pod))
-                        .map(plan::delete)
-                        .orElse(plan);
+                outdated.add(InstancePod.name(claim));
+            }
+        }
+        for (var pod : seen.owned(V1Pod.class)) {
+            if (!isDeleting(pod) && (outdated.contains(InstancePod.name(pod)) || waitsForDeletedClaim(pod))) {
+                plan = plan.delete(pod);
             }
         }
         return plan;
+    }
+
+    private boolean waitsForDeletedClaim(V1Pod pod) {
+        return PodState.hasVolume(pod)
+                && PodState.container(pod).isEmpty()
+                && claim(InstancePod.name(pod))
+                        .map(claim -> isDeleting(claim) && !InstancePod.isBound(claim))
+                        .orElse(true);
     }
 
     static boolean isDeleting(KubernetesObject object) {

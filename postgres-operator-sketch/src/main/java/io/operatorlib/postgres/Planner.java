@@ -154,7 +154,8 @@ final class Planner {
         var replicas = designation.members().stream().filter(name -> !name.equals(primary));
         if (designation.members().size() > rollout.size()) {
             var byNumber = Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder());
-            String last = replicas.max(byNumber).orElseThrow();
+            String last = replicas.max(Comparator.comparing(rollout::leaves).thenComparing(byNumber))
+                    .orElseThrow();
             return Optional.of(update(designation.without(last), Reason.REMOVING_INSTANCE, last + " is being removed"));
         }
         var behind = replicas.filter(name -> !state(name).serves()).findFirst();

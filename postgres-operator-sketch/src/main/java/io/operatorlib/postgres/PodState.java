@@ -38,12 +38,14 @@ record PodState(
         String replaced =
                 meta.getAnnotations() == null ? null : meta.getAnnotations().get(REPLACED);
         boolean restarting = replaced != null && container(pod).orElse(replaced).equals(replaced);
+        boolean ready = Pods.isReady(pod);
+        // another image keeps the pod, and may be what the only copy needs in order to run
+        boolean mayBeRepaired = change == Change.IMAGE && !ready;
         boolean leaves = change == Change.POD
                 ? !hasVolume(pod) || claimDeletedFor.isPresent()
                 : claimDeletedFor
-                        .filter(time -> time.compareTo(CLAIM_GRACE) >= 0)
+                        .filter(time -> time.compareTo(CLAIM_GRACE) >= 0 && !mayBeRepaired)
                         .isPresent();
-        boolean ready = Pods.isReady(pod);
         return new PodState(
                 template,
                 leaves ? Change.INSTANCE : change,
@@ -53,7 +55,7 @@ record PodState(
                 PodProblem.of(pod).orElse(""));
     }
 
-    private static boolean hasVolume(V1Pod pod) {
+    static boolean hasVolume(V1Pod pod) {
         var volumes = Objects.requireNonNull(pod.getSpec()).getVolumes();
         return volumes != null && volumes.stream().anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
     }

@@ -54,7 +54,7 @@ final class Rollout {
     }
 
     /** Tells whether an instance can only change by leaving, because its data would be lost with its pod. */
-    private boolean leaves(String instance) {
+    boolean leaves(String instance) {
         return change(instance) == Change.INSTANCE;
     }
 

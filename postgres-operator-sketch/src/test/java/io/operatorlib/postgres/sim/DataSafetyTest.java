@@ -82,6 +82,72 @@ class DataSafetyTest {
         assertThat(cluster.condition("ClaimsIntact")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aNewInstanceWithoutAVolumeBlocksNeitherCommitsNorAFailover(int instances) {
+        cluster.createOnVolumes(instances);
+        cluster.converges();
+        ModelVolumes.runOut(cluster.cluster());
+        cluster.deleteAllClaims();
+        sim.pass(Duration.ofMinutes(1));
+        assertThat(cluster.names()).hasSize(instances + 1);
+        if (instances > 1) {
+            cluster.losePrimary();
+        }
+
+        cluster.commits();
+        assertThat(cluster.world().lostAtMost()).isZero();
+    }
+
+    @ParameterizedTest(name = "the claim is gone at once: {0}")
+    @ValueSource(booleans = {false, true})
+    void aNewClaimThatIsDeletedBeforeItHasAVolumeIsCreatedAgain(boolean gone) {
+        cluster.createOnVolumes(1);
+        cluster.converges();
+        ModelVolumes.runOut(cluster.cluster());
+        cluster.deleteAllClaims();
+        sim.pass(Duration.ofMinutes(1));
+
+        if (gone) { // as when no node has taken the pod
+            cluster.cluster().patch(TestCluster.CLAIMS + "/db-2", "{\"metadata\":{\"finalizers\":null}}");
+        }
+        cluster.deleteAllClaims();
+        sim.pass(Duration.ofSeconds(10));
+        ModelVolumes.addClass(cluster.cluster());
+
+        cluster.converges();
+        assertThat(cluster.names()).containsExactly("db-2");
+    }
+
+    @Test
+    void theOnlyInstanceGetsACorrectedImageAlthoughItsClaimWasDeleted() {
+        cluster.createOnVolumes(1);
+        cluster.converges();
+        cluster.deleteAllClaims();
+        cluster.changeImage("postgres:nonexistent");
+        sim.pass(Duration.ofMinutes(1));
+
+        cluster.changeImage("postgres:15.9");
+
+        cluster.converges();
+        assertThat(cluster.terminatingClaims()).isEmpty();
+    }
+
+    @Test
+    void aClusterThatShrinksKeepsTheInstanceWhoseClaimStays() {
+        cluster.createOnVolumes(3);
+        cluster.converges();
+        ModelVolumes.runOut(cluster.cluster());
+        List.of("db-1", "db-2").forEach(name -> cluster.cluster().delete(TestCluster.CLAIMS + "/" + name));
+        sim.pass(Duration.ofMinutes(1));
+
+        cluster.resize(1);
+
+        cluster.converges();
+        assertThat(cluster.names()).containsExactly("db-3");
+        assertThat(cluster.world().lostAtMost()).isZero();
+    }
+
     @Test
     void turningOnSynchronousDoesNotMakeAReplicaEligibleThatIsBehind() {
         createTwoAsynchronousInstances();

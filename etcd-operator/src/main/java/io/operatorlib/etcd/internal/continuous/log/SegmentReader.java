@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.continuous.log;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.etcd.jetcd.api.Event;
-import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -28,8 +27,16 @@ public final class SegmentReader {
         }
     }
 
+    /**
+     * The largest event that the caller has memory for.
+     *
+     * @param advice ends the message about a larger one
+     */
+    public record Limit(int eventBytes, String advice) {}
+
     /** Passes on the entries in their order. They can be trusted only when this method has returned. */
-    public static void read(Segment segment, InputStream stream, Consumer<LogEntry> each) throws IOException {
+    public static void read(Segment segment, InputStream stream, Limit limit, Consumer<LogEntry> each)
+            throws IOException {
         var checksum = new CRC32C();
         var in = new DataInputStream(new CheckedInputStream(new BufferedInputStream(stream), checksum));
         try {
@@ -37,7 +44,7 @@ public final class SegmentReader {
             long revision = segment.after();
             for (byte type = in.readByte(); type != 'E'; type = in.readByte()) {
                 LogEntry entry = switch (type) {
-                    case 'C' -> readChange(in);
+                    case 'C' -> readChange(in, limit);
                     case 'L' -> new LogEntry.Lease(in.readLong(), in.readLong());
                     case 'H' -> new LogEntry.Hash(in.readLong(), in.readLong(), in.readInt());
                     default -> throw new DamagedException("has an entry of an unknown type", null);
@@ -57,11 +64,11 @@ public final class SegmentReader {
         }
     }
 
-    private static LogEntry readChange(DataInputStream in) throws IOException {
+    private static LogEntry readChange(DataInputStream in, Limit limit) throws IOException {
         var seenAt = Instant.ofEpochMilli(in.readLong());
         int length = in.readInt();
-        if (length < 0 || length > ValueLimits.responseBytes()) {
-            throw new DamagedException("has an event of " + length + " bytes. " + ValueLimits.ADVICE, null);
+        if (length < 0 || length > limit.eventBytes()) {
+            throw new DamagedException("has an event of " + length + " bytes. " + limit.advice(), null);
         }
         return new LogEntry.Change(seenAt, Event.parseFrom(in.readNBytes(length)));
     }

@@ -4,6 +4,7 @@ import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.continuous.log.SegmentReader;
 import io.operatorlib.etcd.internal.snapshot.Progress;
+import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -31,7 +32,8 @@ interface SegmentSource {
                     .<InputStream>map(ByteArrayInputStream::new)
                     .orElseGet(() -> store.open(segment.key()));
             try (var in = encoding.decode(url, stored)) {
-                SegmentReader.read(segment, in, each);
+                SegmentReader.read(
+                        segment, in, new SegmentReader.Limit(ValueLimits.responseBytes(), ValueLimits.ADVICE), each);
             } catch (SegmentReader.DamagedException e) {
                 throw new SnapshotException(
                         Reason.Damaged,

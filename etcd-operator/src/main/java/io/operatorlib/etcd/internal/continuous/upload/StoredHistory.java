@@ -6,6 +6,7 @@ import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Periods;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
 import io.operatorlib.etcd.internal.continuous.log.SegmentReader;
+import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -50,13 +51,14 @@ record StoredHistory(StoreSession session, Inventory inventory, Supplier<Encodin
 
     private void read(SnapshotStore store, Segment segment, List<Event> found) {
         try (var in = encodings.get().decode(segment.key(), store.open(segment.key()))) {
-            SegmentReader.read(segment, in, entry -> {
-                if (found.isEmpty()
-                        && entry instanceof LogEntry.Change change
-                        && change.event().getKv().getModRevision() == segment.last()) {
-                    found.add(change.event());
-                }
-            });
+            SegmentReader.read(
+                    segment, in, new SegmentReader.Limit(ValueLimits.responseBytes(), ValueLimits.ADVICE), entry -> {
+                        if (found.isEmpty()
+                                && entry instanceof LogEntry.Change change
+                                && change.event().getKv().getModRevision() == segment.last()) {
+                            found.add(change.event());
+                        }
+                    });
         } catch (SegmentReader.DamagedException e) {
             throw new SnapshotException(Reason.Damaged, segment.key() + " " + e.getMessage(), e);
         } catch (IOException e) {

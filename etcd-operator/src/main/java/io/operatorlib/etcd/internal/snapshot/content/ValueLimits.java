@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.snapshot.content;
 
-import com.google.common.primitives.Ints;
-
 /**
  * The largest pieces with etcd's values that the snapshot program holds in memory. They grow with the heap, because the operator gives
  * the program more memory if a cluster accepts large requests. So too little memory ends with advice, and not with a crash.
@@ -16,7 +14,7 @@ public final class ValueLimits {
 
     /** For a page of the database, which has up to four values. */
     public static int pageBytes() {
-        return Ints.constrainToRange(Ints.saturatedCast(Runtime.getRuntime().maxMemory() / 4), 64 << 20, 1 << 30);
+        return (int) Math.max(64 << 20, Math.min(Runtime.getRuntime().maxMemory() / 4, 1 << 30));
     }
 
     /** For a response of a watch, and so for an event. The least, 32 MiB, holds the deletion of about 400,000 objects of Kubernetes. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
+import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -45,7 +46,11 @@ final class SegmentFormatTest {
 
     private static List<LogEntry> read(Segment segment, byte[] file) throws IOException {
         var entries = new ArrayList<LogEntry>();
-        SegmentReader.read(segment, new ByteArrayInputStream(file), entries::add);
+        SegmentReader.read(
+                segment,
+                new ByteArrayInputStream(file),
+                new SegmentReader.Limit(ValueLimits.responseBytes(), ValueLimits.ADVICE),
+                entries::add);
         return entries;
     }
 

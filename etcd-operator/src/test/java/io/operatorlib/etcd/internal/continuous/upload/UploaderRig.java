@@ -9,6 +9,7 @@ import io.operatorlib.etcd.internal.continuous.log.SegmentReader;
 import io.operatorlib.etcd.internal.continuous.log.UploaderReport;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
+import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -151,7 +152,11 @@ final class UploaderRig implements AutoCloseable {
     <E extends LogEntry> List<E> entries(Class<E> type, List<Segment> segments) throws IOException {
         var entries = new ArrayList<LogEntry>();
         for (var segment : segments) {
-            SegmentReader.read(segment, encoding.decode(segment.key(), store.open(segment.key())), entries::add);
+            SegmentReader.read(
+                    segment,
+                    encoding.decode(segment.key(), store.open(segment.key())),
+                    new SegmentReader.Limit(ValueLimits.responseBytes(), ValueLimits.ADVICE),
+                    entries::add);
         }
         return entries.stream().filter(type::isInstance).map(type::cast).toList();
     }

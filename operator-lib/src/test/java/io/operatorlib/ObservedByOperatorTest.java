@@ -37,6 +37,7 @@ class ObservedByOperatorTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // null stands for a field that the user has left out
     void aMissingListIsEmptyAsInAClusterAlsoIfNoDefaultValueApplies() {
         var seen = Observed.by(OPERATOR, APP, "default", "a", new Spec("nginx:2", null, Map.of()));
 

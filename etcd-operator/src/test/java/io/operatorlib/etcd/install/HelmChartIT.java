@@ -220,11 +220,26 @@ final class HelmChartIT {
                 """)) {
             var expected = renderWithoutContents(helm, released(Releases.last(), "chart"), values);
             expected.forEach(HelmChartIT::drainWebhook);
+            expected.forEach(HelmChartIT::allowDeletionWithTerminatingClaims);
             assertThat(renderWithoutContents(helm, CHART, values)).containsAll(expected);
         }
     }
 
-    /** The correction since 0.5.0, as in {@code tools/compatibility/corrections.txt}. */
+    /** A correction since 0.5.0, as in {@code tools/compatibility/corrections.txt}. */
+    private static void allowDeletionWithTerminatingClaims(JsonObject object) {
+        if (Json.text(object, "metadata", "name").equals("etcd-volume-retention")) {
+            String retained = "variables.reported[0].status == 'True'";
+            for (JsonObject variable : Json.objects(object, "spec", "variables")) {
+                variable.addProperty(
+                        "expression",
+                        Json.text(variable, "expression")
+                                .replace(
+                                        retained, retained + " || variables.reported[0].reason == 'ClaimTerminating'"));
+            }
+        }
+    }
+
+    /** A correction since 0.5.0, as in {@code tools/compatibility/corrections.txt}. */
     private static void drainWebhook(JsonObject object) {
         if (Json.text(object, "kind").equals("Service")) {
             if (Json.object(object, "spec").remove("publishNotReadyAddresses") != null) {

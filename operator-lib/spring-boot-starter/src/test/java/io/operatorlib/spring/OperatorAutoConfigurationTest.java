@@ -2,6 +2,10 @@ package io.operatorlib.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,14 +27,13 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -102,18 +105,35 @@ class OperatorAutoConfigurationTest {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void onlyAnApplicationWithoutThePropertyIsToldToSetIt(CapturedOutput log) {
+    void onlyAnApplicationWithoutThePropertyIsToldToSetIt() {
         var application = withoutDefaults
                 .withUserConfiguration(Application.class)
-                .withPropertyValues("spring.application.name=pages");
-        String advice = "set operatorlib.defaults=V0_6";
+                .withPropertyValues("spring.application.name=undecided");
+        var warnings = new CopyOnWriteArrayList<String>();
+        var appender = new AppenderBase<ILoggingEvent>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getFormattedMessage().matches("no Defaults .* operator=undecided .*")) {
+                    warnings.add(event.getFormattedMessage());
+                }
+            }
+        };
+        var logger = (Logger) LoggerFactory.getLogger(Operator.class);
+        logger.setLevel(Level.WARN);
+        logger.addAppender(appender);
+        appender.start();
+        try {
+            application
+                    .withPropertyValues("operatorlib.defaults=V0_2")
+                    .run(context -> assertThat(context).hasNotFailed());
+            assertThat(warnings).isEmpty();
 
-        application
-                .withPropertyValues("operatorlib.defaults=V0_2")
-                .run(context -> assertThat(context).hasNotFailed());
-        assertThat(log).doesNotContain(advice);
-        application.run(context -> assertThat(log).containsOnlyOnce(advice));
+            application.run(context -> assertThat(context).hasNotFailed());
+            assertThat(warnings).singleElement().asString().contains("set operatorlib.defaults=V0_6");
+        } finally {
+            logger.detachAppender(appender);
+            logger.setLevel(null);
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Installation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
@@ -239,7 +240,13 @@ class AdmissionInSimulationTest {
     }
 
     private void applyConfigurationsOfTheManifest() {
-        String manifest = WebsiteAdmission.operator(CONVERTING).installManifest("--image=a", "--skip-crds");
+        applyConfigurationsOfTheManifest(Installation.defaults());
+    }
+
+    private void applyConfigurationsOfTheManifest(Installation installation) {
+        String manifest = WebsiteAdmission.operator(CONVERTING)
+                .installation(installation)
+                .installManifest("--image=a", "--skip-crds");
         for (JsonObject object : YamlReader.STRICT.objects(manifest)) {
             if (Json.text(object, "kind").matches(".*WebhookConfiguration|Service")) {
                 var kind = KindRef.assumed(Json.text(object, "apiVersion"), Json.text(object, "kind"));
@@ -272,14 +279,14 @@ class AdmissionInSimulationTest {
     }
 
     @Test
-    void anUpgradeChangesTheServiceOnceItExistsAndAllReplicasHaveItsCertificate() {
+    void anUpgradeWithOpenAdmissionChangesTheServiceOnceItExistsAndAllReplicasHaveItsCertificate() {
         var former = start(CONVERTING, WEBHOOK);
         sim.pass(SOON);
         assertThat(service()).isEqualTo(NAME);
         former.close();
         sim.pass(SOON);
 
-        applyConfigurationsOfTheManifest();
+        applyConfigurationsOfTheManifest(Installation.defaults().withOpenAdmission());
         start(CONVERTING, WEBHOOK);
         assertThat(service()).isEqualTo(NAME);
         sim.pass(SOON);

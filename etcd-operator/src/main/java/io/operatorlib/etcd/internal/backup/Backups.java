@@ -10,7 +10,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 
-/** The kind {@code EtcdBackup}: its definition and its controller. */
+/** The kind {@code EtcdBackup}: its definition, and what its controller observes. */
 public final class Backups {
     /** The CRD with the stored version only. */
     public static final Crd CRD = Crd.hub(BackupSpec.KIND)
@@ -23,28 +23,28 @@ public final class Backups {
 
     private Backups() {}
 
-    public static Controller<BackupSpec, BackupStatus> controller(OperatorImage image) {
+    /** A controller that observes what {@link BackupReconciler} and {@link KeyReport} read. It has no reconciler yet. */
+    public static Controller<BackupSpec, BackupStatus> observe(OperatorImage image) {
         return image.watchedBy(Controller.of(BackupSpec.KIND)
-                        .owns(Selection.of(V1CronJob.class).withLabel(BackupNames.APP, BackupNames.BACKUPS))
-                        .owns(Selection.of(V1ServiceAccount.class).withLabel(BackupNames.APP, BackupNames.BACKUPS))
-                        .owns(Selection.of(V1ConfigMap.class).withLabel(BackupNames.APP, BackupNames.BACKUPS))
-                        .watches(BackupJob.SELECTION, BackupJob::backup)
-                        .watches(BackupPod.SELECTION, BackupPod::backup)
-                        .referencesLocal(ClusterCopy.SELECTION, SnapshotSource::cluster)
-                        .watches(MemberEncryption.SELECTION, SnapshotSource::hasMember)
-                        .watches(SnapshotRequest.SELECTION, SnapshotRequest::target)
-                        .watches(
-                                BackupSpec.KIND,
-                                (backup, other) -> backup.spec().schedule() != null
-                                        && backup.spec().schedule().maxAgeDays() != null
-                                        && backup.meta()
-                                                .namespace()
-                                                .equals(other.getMetadata().getNamespace())
-                                        && !backup.meta()
-                                                .name()
-                                                .equals(other.getMetadata().getName()))
-                        .looksUp(V1Secret.class, KeyReport::nameSecret)
-                        .gauges(BackupGauges::of))
-                .reconcile(seen -> BackupReconciler.plan(seen, image).and(KeyReport.checkSecret(seen)));
+                .owns(Selection.of(V1CronJob.class).withLabel(BackupNames.APP, BackupNames.BACKUPS))
+                .owns(Selection.of(V1ServiceAccount.class).withLabel(BackupNames.APP, BackupNames.BACKUPS))
+                .owns(Selection.of(V1ConfigMap.class).withLabel(BackupNames.APP, BackupNames.BACKUPS))
+                .watches(BackupJob.SELECTION, BackupJob::backup)
+                .watches(BackupPod.SELECTION, BackupPod::backup)
+                .referencesLocal(ClusterCopy.SELECTION, SnapshotSource::cluster)
+                .watches(MemberEncryption.SELECTION, SnapshotSource::hasMember)
+                .watches(SnapshotRequest.SELECTION, SnapshotRequest::target)
+                .watches(
+                        BackupSpec.KIND,
+                        (backup, other) -> backup.spec().schedule() != null
+                                && backup.spec().schedule().maxAgeDays() != null
+                                && backup.meta()
+                                        .namespace()
+                                        .equals(other.getMetadata().getNamespace())
+                                && !backup.meta()
+                                        .name()
+                                        .equals(other.getMetadata().getName()))
+                .looksUp(V1Secret.class, KeyReport::nameSecret)
+                .gauges(BackupGauges::of));
     }
 }

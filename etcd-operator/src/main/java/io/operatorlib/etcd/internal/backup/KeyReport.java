@@ -29,7 +29,7 @@ public final class KeyReport {
     }
 
     /** Reports a Secret that does not exist. The next Job would tell that too, but it may be days away. */
-    static Plan<BackupStatus> checkSecret(Observed<BackupSpec, BackupStatus> seen) {
+    public static Plan<BackupStatus> checkSecret(Observed<BackupSpec, BackupStatus> seen) {
         var plan = Plan.<BackupStatus>withoutStatus();
         return nameSecret(seen).stream()
                 .findFirst()

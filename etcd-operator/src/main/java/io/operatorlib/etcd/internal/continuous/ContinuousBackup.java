@@ -39,18 +39,20 @@ public final class ContinuousBackup {
         this.owner = seen.owned(V1ConfigMap.class, BackupNames.uploader(seen.meta()));
     }
 
-    /** @param backups has the reconciler for snapshots */
-    public static Controller<BackupSpec, BackupStatus> addTo(
-            Controller<BackupSpec, BackupStatus> backups, OperatorImage image, Uploaders uploaders) {
-        var snapshots = Objects.requireNonNull(backups.reconciler());
+    /** Adds what {@link #addUploader} reads to the controller's observation. */
+    public static Controller<BackupSpec, BackupStatus> observedBy(
+            Controller<BackupSpec, BackupStatus> backups, Uploaders uploaders) {
         return backups.watches(UploaderPod.SELECTION, UploaderPod::backup)
                 .looksUp(
                         V1PersistentVolumeClaim.class,
                         seen -> findClaim(seen.spec()).map(Set::of).orElse(Set.of()))
-                .polls(UploaderState.class, UploaderState::interval, seen -> UploaderState.poll(seen, uploaders))
-                .reconcile(seen -> seen.deleting()
-                        ? snapshots.reconcile(seen)
-                        : new ContinuousBackup(seen).plan(snapshots.reconcile(seen), image.in(seen)));
+                .polls(UploaderState.class, UploaderState::interval, seen -> UploaderState.poll(seen, uploaders));
+    }
+
+    /** @param snapshots the plan for the snapshots of this EtcdBackup */
+    public static Plan<BackupStatus> addUploader(
+            Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> snapshots, OperatorImage image) {
+        return seen.deleting() ? snapshots : new ContinuousBackup(seen).plan(snapshots, image.in(seen));
     }
 
     private static Optional<String> findClaim(BackupSpec spec) {

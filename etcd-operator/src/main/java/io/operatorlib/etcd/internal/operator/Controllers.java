@@ -10,12 +10,16 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
 import io.operatorlib.Selection;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdAct;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.internal.backup.BackupReconciler;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
+import io.operatorlib.etcd.internal.backup.BackupStatus;
 import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.backup.KeyReport;
 import io.operatorlib.etcd.internal.backup.SnapshotRequest;
@@ -45,7 +49,10 @@ import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
 import io.operatorlib.etcd.internal.reconcile.ClusterGauges;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;
+import io.operatorlib.etcd.internal.restore.RestoreReconciler;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
+import io.operatorlib.etcd.internal.restore.RestoreSpec;
+import io.operatorlib.etcd.internal.restore.RestoreStatus;
 import io.operatorlib.etcd.internal.restore.Restores;
 import io.operatorlib.etcd.internal.restore.ReturnedRequest;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
@@ -56,12 +63,14 @@ import io.operatorlib.etcd.internal.takeback.DeletionProtection;
 import io.operatorlib.etcd.internal.takeback.ReturnedBackups;
 import io.operatorlib.etcd.internal.takeback.TakeBack;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The controllers of the operator, one for each kind of custom resource. A program that embeds the operator may run them with
- * {@link io.operatorlib.Defaults#V0_2}, so the reconcilers of backups and restores also expect a deleted resource.
+ * The controllers of the operator, one for each kind of custom resource. For each kind, one method declares what the controller
+ * observes and how it acts, and the method after it shows the order in which the plan is made.
+ *
+ * <p>A program that embeds the operator may run the controllers with {@link io.operatorlib.Defaults#V0_2}, so the reconcilers of backups
+ * and restores also expect a deleted resource.
  */
 public final class Controllers {
     /** Volume claims can outlive their cluster, so they are watched rather than owned. */
@@ -106,44 +115,87 @@ public final class Controllers {
         }
         var comparisons = new ComparisonObserver(etcd);
         var clusters = image.watchedBy(controller
-                        .owns(Selection.of(V1Pod.class).withLabel(Labels.MEMBER).transform(PodView.class, PodView::of))
-                        .owns(Labels.select(V1ConfigMap.class))
-                        .owns(SnapshotRequest.SELECTION)
-                        .owns(Labels.select(V1Service.class))
-                        .owns(Labels.select(V1PodDisruptionBudget.class))
-                        .owns(IssuedSecret.SELECTION)
-                        .watches(MemberVolume.SELECTION, MemberVolume::clusterOf)
-                        .watches(CoreOsOperator.LOCKS, (cluster, operator) -> operator.concerns(cluster))
-                        .watches(RestoreRequest.SELECTION, RestoreRequest::target)
-                        .reads(V1Secret.class, NamedSecrets.class, MemberSecrets::interval, MemberSecrets::read)
-                        .polls(Membership.class, MembershipObserver::interval, new MembershipObserver(etcd))
-                        .polls(ClusterVersion.class, VersionObserver::interval, new VersionObserver(etcd))
-                        .polls(Survivors.class, Survivors.Observer::interval, new Survivors.Observer(etcd))
-                        .polls(Users.class, Users.Observer::interval, new Users.Observer(etcd))
-                        .polls(Comparison.class, comparisons::interval, ComparisonObserver.DEADLINE, comparisons)
-                        .handles(DisarmCorrupt.class, new DisarmCorrupt.Handler(etcd))
-                        .polls(Databases.class, Databases.Observer::interval, new Databases.Observer(etcd))
-                        .handles(MaintenanceAction.class, new MaintenanceAction.Handler(etcd))
-                        .handles(ChangeUsers.class, new ChangeUsers.Handler(etcd))
-                        .handles(EtcdAct.class, new MembershipActionHandler(etcd))
-                        .handles(RestoredMember.class, new RestoredMember.Handler(etcd))
-                        .gauges(ClusterGauges::of))
-                .reconcile(seen -> PlatformIds.detect(seen)
-                        .orElseGet(() -> ClusterReconciler.plan(
-                                seen,
-                                image.in(seen),
-                                readsNodes ? seen.watched(NodeView.class) : List.of(),
-                                uploaders.isPresent())));
-        return DeletionProtection.of(TakeBack.watchedBy(RequestLabels.guardClusters(clusters)));
+                .owns(Selection.of(V1Pod.class).withLabel(Labels.MEMBER).transform(PodView.class, PodView::of))
+                .owns(Labels.select(V1ConfigMap.class))
+                .owns(SnapshotRequest.SELECTION)
+                .owns(Labels.select(V1Service.class))
+                .owns(Labels.select(V1PodDisruptionBudget.class))
+                .owns(IssuedSecret.SELECTION)
+                .watches(MemberVolume.SELECTION, MemberVolume::clusterOf)
+                .watches(CoreOsOperator.LOCKS, (cluster, operator) -> operator.concerns(cluster))
+                .watches(RestoreRequest.SELECTION, RestoreRequest::target)
+                .reads(V1Secret.class, NamedSecrets.class, MemberSecrets::interval, MemberSecrets::read)
+                .polls(Membership.class, MembershipObserver::interval, new MembershipObserver(etcd))
+                .polls(ClusterVersion.class, VersionObserver::interval, new VersionObserver(etcd))
+                .polls(Survivors.class, Survivors.Observer::interval, new Survivors.Observer(etcd))
+                .polls(Users.class, Users.Observer::interval, new Users.Observer(etcd))
+                .polls(Comparison.class, comparisons::interval, ComparisonObserver.DEADLINE, comparisons)
+                .handles(DisarmCorrupt.class, new DisarmCorrupt.Handler(etcd))
+                .polls(Databases.class, Databases.Observer::interval, new Databases.Observer(etcd))
+                .handles(MaintenanceAction.class, new MaintenanceAction.Handler(etcd))
+                .handles(ChangeUsers.class, new ChangeUsers.Handler(etcd))
+                .handles(EtcdAct.class, new MembershipActionHandler(etcd))
+                .handles(RestoredMember.class, new RestoredMember.Handler(etcd))
+                .gauges(ClusterGauges::of));
+        return TakeBack.watchedBy(clusters.looksUp(V1ConfigMap.class, RequestLabels::nameBegunRestore)
+                        .looksUp(V1ConfigMap.class, RequestLabels::nameUpgradeSnapshot))
+                .cleanup(
+                        DeletionProtection.FINALIZER,
+                        cluster -> cluster.spec().isProtected(),
+                        DeletionProtection::cleanUp)
+                .reconcile(seen -> planCluster(seen, image, readsNodes, uploaders.isPresent()));
     }
 
-    public static Controller<?, ?> backups(OperatorImage image, Uploaders uploaders) {
-        var backups = ContinuousBackup.addTo(Backups.controller(image), image, uploaders);
-        var reconciler = Objects.requireNonNull(backups.reconciler());
-        return ReturnedBackups.of(backups.reconcile(seen -> KeyReport.addCondition(reconciler.reconcile(seen))));
+    /**
+     * Plans an EtcdCluster.
+     *
+     * <ol>
+     *   <li>A request for a snapshot or a restore that has lost its label gets it back, and nothing else happens.
+     *   <li>Otherwise, if the platform has just refused the pods' user ID, that is noted on the resource, and nothing else happens.
+     *   <li>Otherwise {@link ClusterReconciler} plans the members. This is the usual case: the creation, a resize, a repair, an upgrade.
+     *   <li>Each of these plans also gets what protects the cluster's data from a deletion.
+     * </ol>
+     */
+    private static Plan<ClusterStatus> planCluster(
+            Observed<ClusterSpec, ClusterStatus> seen,
+            OperatorImage image,
+            boolean readsNodes,
+            boolean observesUploaders) {
+        var plan = RequestLabels.repairUpgradeSnapshot(seen)
+                .or(() -> RequestLabels.repairBegunRestore(seen))
+                .or(() -> PlatformIds.detect(seen))
+                .orElseGet(() -> ClusterReconciler.plan(
+                        seen,
+                        image.in(seen),
+                        readsNodes ? seen.watched(NodeView.class) : List.of(),
+                        observesUploaders));
+        return DeletionProtection.addNoteAndConditions(seen, plan);
     }
 
-    public static Controller<?, ?> restores(OperatorImage image) {
-        return ReturnedRequest.adoptedBy(RequestLabels.guardRestores(Restores.controller(image)));
+    public static Controller<BackupSpec, BackupStatus> backups(OperatorImage image, Uploaders uploaders) {
+        return ReturnedBackups.watchedBy(ContinuousBackup.observedBy(Backups.observe(image), uploaders))
+                .reconcile(seen -> planBackup(seen, image));
+    }
+
+    /** Plans an EtcdBackup: its snapshots first, then its uploader, the report on its keys, and the adoption of earlier children. */
+    private static Plan<BackupStatus> planBackup(Observed<BackupSpec, BackupStatus> seen, OperatorImage image) {
+        var plan = BackupReconciler.plan(seen, image).and(KeyReport.checkSecret(seen));
+        plan = ContinuousBackup.addUploader(seen, plan, image);
+        plan = KeyReport.addCondition(plan);
+        return ReturnedBackups.addAdoptions(seen, plan);
+    }
+
+    public static Controller<RestoreSpec, RestoreStatus> restores(OperatorImage image) {
+        return Restores.observe(image)
+                .looksUp(V1ConfigMap.class, RequestLabels::nameOwnRequest)
+                .watches(ReturnedRequest.SELECTION, ReturnedRequest::restore)
+                .reconcile(seen -> planRestore(seen, image));
+    }
+
+    /** Plans an EtcdRestore. It first gets back its request, if that has lost its owner or its label, so that it never runs twice. */
+    private static Plan<RestoreStatus> planRestore(Observed<RestoreSpec, RestoreStatus> seen, OperatorImage image) {
+        return ReturnedRequest.adopt(seen)
+                .or(() -> RequestLabels.repairOwnRequest(seen))
+                .orElseGet(() -> RestoreReconciler.plan(seen, image.in(seen)));
     }
 }

@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.internal.operator;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.backup.SnapshotRequest;
@@ -14,8 +13,9 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.restore.Restoration;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
+import io.operatorlib.etcd.internal.restore.RestoreSpec;
+import io.operatorlib.etcd.internal.restore.RestoreStatus;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,36 +30,57 @@ final class RequestLabels {
 
     private RequestLabels() {}
 
-    static Controller<ClusterSpec, ClusterStatus> guardClusters(Controller<ClusterSpec, ClusterStatus> clusters) {
-        var withRestores = guard(
-                clusters,
-                RestoreRequest.APP,
-                seen -> BootstrapRecord.find(seen)
-                        .flatMap(Restoration::find)
-                        .filter(begun -> seen.watched(RestoreRequest.class).stream()
-                                .noneMatch(request -> request.uid().equals(begun.request())))
-                        .map(begun -> new Missing(RestoreRequest.name(begun.restore()), begun.request())));
-        return guard(
-                withRestores,
-                SnapshotRequest.APP,
-                seen -> seen.spec().upgradeBackup() != null
-                                && SnapshotRequest.find(seen).isEmpty()
-                                && changesVersion(seen)
-                        ? Optional.of(new Missing(
-                                seen.meta().name() + "-" + SnapshotRequest.SUFFIX,
-                                seen.meta().uid()))
-                        : Optional.empty());
+    /** For the lookup that {@link #repairBegunRestore} reads. */
+    static Set<String> nameBegunRestore(Observed<ClusterSpec, ClusterStatus> seen) {
+        return name(findBegunRestore(seen));
     }
 
-    static <S, T> Controller<S, T> guardRestores(Controller<S, T> restores) {
-        return guard(
-                restores,
-                RestoreRequest.APP,
-                seen -> seen.owned(RestoreRequest.class).isEmpty()
-                        ? Optional.of(new Missing(
-                                RestoreRequest.name(seen.meta().name()),
-                                seen.meta().uid()))
-                        : Optional.empty());
+    /** The repair of the request for the restore that a cluster has begun; empty if none is needed. */
+    static Optional<Plan<ClusterStatus>> repairBegunRestore(Observed<ClusterSpec, ClusterStatus> seen) {
+        return repair(seen, RestoreRequest.APP, RequestLabels::findBegunRestore);
+    }
+
+    private static Optional<Missing> findBegunRestore(Observed<ClusterSpec, ClusterStatus> seen) {
+        return BootstrapRecord.find(seen)
+                .flatMap(Restoration::find)
+                .filter(begun -> seen.watched(RestoreRequest.class).stream()
+                        .noneMatch(request -> request.uid().equals(begun.request())))
+                .map(begun -> new Missing(RestoreRequest.name(begun.restore()), begun.request()));
+    }
+
+    /** For the lookup that {@link #repairUpgradeSnapshot} reads. */
+    static Set<String> nameUpgradeSnapshot(Observed<ClusterSpec, ClusterStatus> seen) {
+        return name(findUpgradeSnapshot(seen));
+    }
+
+    /** The repair of the request for the snapshot before an upgrade; empty if none is needed. */
+    static Optional<Plan<ClusterStatus>> repairUpgradeSnapshot(Observed<ClusterSpec, ClusterStatus> seen) {
+        return repair(seen, SnapshotRequest.APP, RequestLabels::findUpgradeSnapshot);
+    }
+
+    private static Optional<Missing> findUpgradeSnapshot(Observed<ClusterSpec, ClusterStatus> seen) {
+        return seen.spec().upgradeBackup() != null && SnapshotRequest.find(seen).isEmpty() && changesVersion(seen)
+                ? Optional.of(new Missing(
+                        seen.meta().name() + "-" + SnapshotRequest.SUFFIX,
+                        seen.meta().uid()))
+                : Optional.empty();
+    }
+
+    /** For the lookup that {@link #repairOwnRequest} reads. */
+    static Set<String> nameOwnRequest(Observed<RestoreSpec, RestoreStatus> seen) {
+        return name(findOwnRequest(seen));
+    }
+
+    /** The repair of the request that an EtcdRestore owns; empty if none is needed. */
+    static Optional<Plan<RestoreStatus>> repairOwnRequest(Observed<RestoreSpec, RestoreStatus> seen) {
+        return repair(seen, RestoreRequest.APP, RequestLabels::findOwnRequest);
+    }
+
+    private static Optional<Missing> findOwnRequest(Observed<RestoreSpec, RestoreStatus> seen) {
+        return seen.owned(RestoreRequest.class).isEmpty()
+                ? Optional.of(new Missing(
+                        RestoreRequest.name(seen.meta().name()), seen.meta().uid()))
+                : Optional.empty();
     }
 
     private static boolean changesVersion(Observed<ClusterSpec, ClusterStatus> seen) {
@@ -84,24 +105,18 @@ final class RequestLabels {
         }
     }
 
-    private static <S, T> Controller<S, T> guard(
-            Controller<S, T> controller, String app, Function<Observed<S, T>, Optional<Missing>> find) {
-        var usual = Objects.requireNonNull(controller.reconciler());
-        return controller
-                .looksUp(
-                        V1ConfigMap.class,
-                        seen -> find.apply(seen)
-                                .map(missing -> Set.of(missing.name()))
-                                .orElse(Set.of()))
-                .reconcile(seen -> seen.lookedUp(V1ConfigMap.class).stream()
-                        .filter(map -> !seen.deleting()
-                                && find.apply(seen)
-                                        .filter(missing -> missing.matches(map))
-                                        .isPresent())
-                        .findFirst()
-                        .map(map -> Plan.<T>withoutStatus()
-                                .label(map, Labels.APP, app)
-                                .requeueAfter(LOOK_AGAIN))
-                        .orElseGet(() -> usual.reconcile(seen)));
+    private static Set<String> name(Optional<Missing> request) {
+        return request.map(missing -> Set.of(missing.name())).orElse(Set.of());
+    }
+
+    private static <S, T> Optional<Plan<T>> repair(
+            Observed<S, T> seen, String app, Function<Observed<S, T>, Optional<Missing>> find) {
+        return seen.lookedUp(V1ConfigMap.class).stream()
+                .filter(map -> !seen.deleting()
+                        && find.apply(seen)
+                                .filter(missing -> missing.matches(map))
+                                .isPresent())
+                .findFirst()
+                .map(map -> Plan.<T>withoutStatus().label(map, Labels.APP, app).requeueAfter(LOOK_AGAIN));
     }
 }

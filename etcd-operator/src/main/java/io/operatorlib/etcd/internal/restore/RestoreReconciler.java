@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantees.</b> There is at most one request, for one cluster. It is replaced if the spec is corrected before the cluster
  * has got the data, and never after that. It is created at first sight, because it records when the user has decided.
  */
-final class RestoreReconciler {
+public final class RestoreReconciler {
     static final String EXPIRED = "Expired";
 
     private static final String ENDED =
@@ -44,7 +44,7 @@ final class RestoreReconciler {
         this.progress = seen.watched(Progress.class).stream().findFirst();
     }
 
-    static Plan<RestoreStatus> plan(Observed<RestoreSpec, RestoreStatus> seen, Optional<String> operatorImage) {
+    public static Plan<RestoreStatus> plan(Observed<RestoreSpec, RestoreStatus> seen, Optional<String> operatorImage) {
         return seen.deleting()
                 ? Plan.withoutStatus() // the request is deleted with it, which ends a restore that has not replaced
                 // the data

@@ -15,7 +15,7 @@ import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The kind {@code EtcdRestore}: its definition and its controller. */
+/** The kind {@code EtcdRestore}: its definition, and what its controller observes. */
 public final class Restores {
     /** The CRD with the stored version only. */
     public static final Crd CRD = Crd.hub(RestoreSpec.KIND)
@@ -30,21 +30,21 @@ public final class Restores {
 
     private Restores() {}
 
-    public static Controller<RestoreSpec, RestoreStatus> controller(OperatorImage image) {
+    /** A controller that observes what {@link RestoreReconciler} reads. It has no reconciler yet. */
+    public static Controller<RestoreSpec, RestoreStatus> observe(OperatorImage image) {
         return image.watchedBy(Controller.of(RestoreSpec.KIND)
-                        .owns(RestoreRequest.SELECTION)
-                        .referencesLocal(
-                                RestoredCluster.SELECTION,
-                                restore -> named(restore.spec().cluster()))
-                        .watches(
-                                BackupSpec.KIND,
-                                (restore, backup) -> NamedBackup.concerns(
-                                        restore, backup.spec(), Ownership.meta(backup.getMetadata())))
-                        .watches(
-                                Progress.SELECTION,
-                                (restore, progress) -> concerns(restore, progress.namespace(), progress.cluster()))
-                        .watches(PODS, Restores::restore))
-                .reconcile(seen -> RestoreReconciler.plan(seen, image.in(seen)));
+                .owns(RestoreRequest.SELECTION)
+                .referencesLocal(
+                        RestoredCluster.SELECTION,
+                        restore -> named(restore.spec().cluster()))
+                .watches(
+                        BackupSpec.KIND,
+                        (restore, backup) ->
+                                NamedBackup.concerns(restore, backup.spec(), Ownership.meta(backup.getMetadata())))
+                .watches(
+                        Progress.SELECTION,
+                        (restore, progress) -> concerns(restore, progress.namespace(), progress.cluster()))
+                .watches(PODS, Restores::restore));
     }
 
     private static Set<String> named(@Nullable String name) {

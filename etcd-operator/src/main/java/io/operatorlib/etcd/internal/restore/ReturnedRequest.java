@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.internal.restore;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -9,7 +8,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -17,22 +16,20 @@ import java.util.Set;
  * adopts it, and with it its outcome and the time of its declaration. So one that has ended does not run again.
  */
 public record ReturnedRequest(Meta meta, RestoreRequest request) {
-    private static final Selection<V1ConfigMap, ReturnedRequest> SELECTION = RestoreRequest.SELECTION.transform(
+    public static final Selection<V1ConfigMap, ReturnedRequest> SELECTION = RestoreRequest.SELECTION.transform(
             ReturnedRequest.class,
             map -> new ReturnedRequest(Ownership.meta(map.getMetadata()), RestoreRequest.of(map)));
 
-    /** @param restores has its reconciler */
-    public static Controller<RestoreSpec, RestoreStatus> adoptedBy(Controller<RestoreSpec, RestoreStatus> restores) {
-        var usual = Objects.requireNonNull(restores.reconciler());
-        return restores.watches(SELECTION, ReturnedRequest::restore)
-                .reconcile(seen -> seen.watched(ReturnedRequest.class).stream()
-                        .filter(any -> !seen.deleting())
-                        .findFirst()
-                        .map(returned -> returned.plan(seen))
-                        .orElseGet(() -> usual.reconcile(seen)));
+    /** The plan that adopts or replaces such a request; empty if there is none. */
+    public static Optional<Plan<RestoreStatus>> adopt(Observed<RestoreSpec, RestoreStatus> seen) {
+        return seen.watched(ReturnedRequest.class).stream()
+                .filter(any -> !seen.deleting())
+                .findFirst()
+                .map(returned -> returned.plan(seen));
     }
 
-    private Set<ResourceKey> restore() {
+    /** The EtcdRestore that may adopt this request. */
+    public Set<ResourceKey> restore() {
         return meta.owners().isEmpty() && !meta.deleting() && !request.restore().isEmpty()
                 ? Set.of(new ResourceKey(meta.namespace(), request.restore()))
                 : Set.of();

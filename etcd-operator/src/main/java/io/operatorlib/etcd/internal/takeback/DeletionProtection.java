@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.internal.takeback;
 
 import io.operatorlib.Condition;
-import io.operatorlib.Controller;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -15,7 +14,6 @@ import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Carries out {@code spec.deletionProtection}, and writes the {@link ClusterNote}.
@@ -27,18 +25,12 @@ import java.util.Objects;
  * the pods, and only the volumes stay, because {@link ClaimUpkeep} has removed their owner before.
  */
 public final class DeletionProtection {
-    private static final String FINALIZER = EtcdCluster.GROUP + "/deletion-protection";
+    public static final String FINALIZER = EtcdCluster.GROUP + "/deletion-protection";
 
     private DeletionProtection() {}
 
-    /** @param clusters has its reconciler, and the watches of {@link TakeBack} */
-    public static Controller<ClusterSpec, ClusterStatus> of(Controller<ClusterSpec, ClusterStatus> clusters) {
-        var usual = Objects.requireNonNull(clusters.reconciler());
-        return clusters.cleanup(FINALIZER, cluster -> cluster.spec().isProtected(), DeletionProtection::cleanUp)
-                .reconcile(seen -> addNoteAndConditions(seen, usual.reconcile(seen)));
-    }
-
-    private static Plan<ClusterStatus> cleanUp(Observed<ClusterSpec, ClusterStatus> seen) {
+    /** The cleanup of a protected cluster. It needs the watches of {@link TakeBack}. */
+    public static Plan<ClusterStatus> cleanUp(Observed<ClusterSpec, ClusterStatus> seen) {
         if (!seen.spec().isProtected()) {
             return Plan.withoutStatus(); // the user has lifted the protection since the last reconcile
         }
@@ -65,7 +57,8 @@ public final class DeletionProtection {
                         + seen.meta().name());
     }
 
-    private static Plan<ClusterStatus> addNoteAndConditions(
+    /** Adds the changes of the {@link ClusterNote}, and the conditions that tell what a deletion would keep. */
+    public static Plan<ClusterStatus> addNoteAndConditions(
             Observed<ClusterSpec, ClusterStatus> seen, Plan<ClusterStatus> plan) {
         var whole = BootstrapRecord.find(seen)
                 .filter(any -> !seen.spec().isPaused())

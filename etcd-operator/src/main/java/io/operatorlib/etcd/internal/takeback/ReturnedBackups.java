@@ -1,7 +1,11 @@
 package io.operatorlib.etcd.internal.takeback;
 
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1CronJob;
+import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Controller;
+import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.Selection;
@@ -13,32 +17,31 @@ import java.util.Objects;
 
 /** Lets an EtcdBackup adopt the CronJob, the ServiceAccount and the ConfigMap that an earlier one of its name has left. */
 public final class ReturnedBackups {
+    private static final List<Class<? extends KubernetesObject>> CHILDREN =
+            List.of(V1CronJob.class, V1ServiceAccount.class, V1ConfigMap.class);
+
     private ReturnedBackups() {}
 
-    /** @param backups has its reconciler, and owns only objects with the label of backups */
-    public static <S, T> Controller<S, T> of(Controller<S, T> backups) {
-        var usual = Objects.requireNonNull(backups.reconciler());
-        var whole = backups.owned().stream()
-                .filter(selection -> selection.seenAs().equals(selection.type())
-                        && !selection.labels().isEmpty())
-                .toList();
+    /** Adds watches for objects that have the labels of the controller's children, but no owner. */
+    public static <S, T> Controller<S, T> watchedBy(Controller<S, T> backups) {
         var controller = backups;
-        for (var selection : whole) {
-            controller = watch(controller, selection);
+        for (var selection : backups.owned()) {
+            controller = CHILDREN.contains(selection.seenAs()) ? watch(controller, selection) : controller;
         }
-        return controller.reconcile(seen -> {
-            var plan = usual.reconcile(seen);
-            var adoptions = Plan.<T>withoutStatus();
-            for (var selection : whole) {
-                for (KubernetesObject left : seen.watched(selection.type())) {
-                    var metadata = Ownership.change(Ownership.meta(left.getMetadata()), seen, true);
-                    adoptions = applies(plan.steps(), left)
-                            ? adoptions.patch(left, Map.of("metadata", metadata))
-                            : adoptions;
-                }
+        return controller;
+    }
+
+    /** Adopts each such object that the plan applies, before the plan's own steps. */
+    public static <S, T> Plan<T> addAdoptions(Observed<S, T> seen, Plan<T> plan) {
+        var adoptions = Plan.<T>withoutStatus();
+        for (var type : CHILDREN) {
+            for (KubernetesObject left : seen.watched(type)) {
+                var metadata = Ownership.change(Ownership.meta(left.getMetadata()), seen, true);
+                adoptions =
+                        applies(plan.steps(), left) ? adoptions.patch(left, Map.of("metadata", metadata)) : adoptions;
             }
-            return adoptions.and(plan);
-        });
+        }
+        return adoptions.and(plan);
     }
 
     private static <S, T, K extends KubernetesObject, V> Controller<S, T> watch(

@@ -18,7 +18,6 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
-import io.operatorlib.etcd.internal.continuous.ContinuousBackup;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.restore.Restoration;
@@ -292,7 +291,7 @@ final class StoredObjectsTest {
     }
 
     private static void assertRestoresKeepTheirResults(StoredObjects stored) {
-        var restores = Restores.controller(IMAGE);
+        var restores = Controllers.restores(IMAGE);
         for (JsonObject restore : stored.ofKind("EtcdRestore")) {
             var seen = stored.observe(restores, restore).build();
             assertThat(changes(restores, seen)).isEmpty();
@@ -349,7 +348,7 @@ final class StoredObjectsTest {
         stored.all.addAll(
                 YamlReader.KUBECTL.objects(Files.readString(StoredObjects.FOLDER.resolve("0.2.0/uploader.yaml"))));
         var image = OperatorImage.named("localhost/etcd-operator:0.2.0-SNAPSHOT");
-        var backups = ContinuousBackup.addTo(Backups.controller(image), image, url -> "");
+        var backups = Controllers.backups(image, url -> "");
         var seen = stored.observe(backups, stored.ofKind("EtcdBackup").get(0));
         backups.observations().forEach(polled -> leavePending(seen, polled.type()));
 

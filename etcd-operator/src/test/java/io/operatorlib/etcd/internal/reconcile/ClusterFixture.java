@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Condition;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -199,6 +200,7 @@ public final class ClusterFixture {
                 NOW.minusSeconds(60),
                 null);
         return TakeBack.observed(new Resource<ClusterSpec, ClusterStatus>(meta, spec, status))
+                .defaults(Defaults.V0_6)
                 .owned(PodView.class, pods.values().stream().map(PodView::of).toList())
                 .owned(V1ConfigMap.class, maps)
                 .owned(SnapshotRequest.class, List.of())

@@ -8,6 +8,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
+import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
@@ -77,6 +78,7 @@ class TakeBackTest {
         var created = ClusterFixture.NOW.minus(age);
         var meta = new Meta(namespace, name, uid, "1", 1, Map.of(), annotations, List.of(), List.of(), created, null);
         var seen = TakeBack.observed(new Resource<>(meta, left.seen().spec(), null))
+                .defaults(Defaults.V0_6)
                 .owned(PodView.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
                 .owned(IssuedSecret.class, List.of())

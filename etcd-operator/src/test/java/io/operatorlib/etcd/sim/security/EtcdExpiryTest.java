@@ -230,6 +230,7 @@ class EtcdExpiryTest {
         /** The operator's own reconciler, on the fast calendar. */
         private Plan<ClusterStatus> plan(Observed<ClusterSpec, ClusterStatus> seen) {
             var plan = ClusterReconciler.plan(TakeBack.observed(seen.resource())
+                    .defaults(Defaults.V0_6)
                     .owned(
                             PodView.class,
                             seen.owned(PodView.class).stream()

@@ -297,9 +297,7 @@ public final class EtcdAdmin {
 
     /** The condition {@code Ready} of an object; empty before it has one. */
     public static Optional<JsonObject> readiness(JsonObject object) {
-        return Json.objects(object, "status", "conditions").stream()
-                .filter(condition -> Json.text(condition, "type").equals("Ready"))
-                .findFirst();
+        return Conditions.find(object, "Ready");
     }
 
     /** The pod with the fewest restarts: the back-off delays the restart of the others. */

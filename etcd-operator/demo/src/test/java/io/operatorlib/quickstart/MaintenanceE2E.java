@@ -145,11 +145,7 @@ class MaintenanceE2E {
         }
 
         String condition(String type) {
-            return Json.objects(status(), "conditions").stream()
-                    .filter(condition -> Json.text(condition, "type").equals(type))
-                    .map(condition -> Json.text(condition, "reason") + ": " + Json.text(condition, "message"))
-                    .findFirst()
-                    .orElse("");
+            return Conditions.describe(admin.cluster("db").orElseThrow(), type);
         }
 
         void await(String type, String text) {

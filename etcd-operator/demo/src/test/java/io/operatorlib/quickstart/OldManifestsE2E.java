@@ -119,9 +119,7 @@ class OldManifestsE2E {
     }
 
     private static Optional<JsonObject> condition(Kubectl kubectl, String resource, String name, String type) {
-        return Json.objects(requireNonNull(get(kubectl, resource).get(name)), "status", "conditions").stream()
-                .filter(condition -> Json.text(condition, "type").equals(type))
-                .findFirst();
+        return Conditions.find(requireNonNull(get(kubectl, resource).get(name)), type);
     }
 
     private static void awaitBlocked(Kubectl kubectl, String plural, String name, String reason, String... words) {

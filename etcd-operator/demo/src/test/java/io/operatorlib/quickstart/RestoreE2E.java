@@ -159,11 +159,9 @@ class RestoreE2E {
     }
 
     private static Optional<String> ready(JsonObject resource, String reason) {
-        return Json.objects(resource, "status", "conditions").stream()
-                .filter(condition -> Json.text(condition, "type").equals("Ready")
-                        && Json.text(condition, "reason").equals(reason))
-                .map(condition -> Json.text(condition, "message"))
-                .findFirst();
+        return Conditions.find(resource, "Ready")
+                .filter(condition -> Json.text(condition, "reason").equals(reason))
+                .map(condition -> Json.text(condition, "message"));
     }
 
     private JsonObject restore(ResourceKey key) {

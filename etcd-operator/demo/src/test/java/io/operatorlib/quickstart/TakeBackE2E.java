@@ -165,9 +165,7 @@ public class TakeBackE2E {
         }
 
         private boolean retainsVolumes() {
-            return Json.objects(admin.cluster("db").orElseThrow(), "status", "conditions").stream()
-                    .anyMatch(condition -> Json.text(condition, "type").equals("VolumesRetained")
-                            && Json.text(condition, "status").equals("True"));
+            return Conditions.isTrue(admin.cluster("db").orElseThrow(), "VolumesRetained");
         }
 
         private void awaitReady() {

@@ -273,11 +273,9 @@ class TlsE2E {
 
     /** The status of the condition; empty if there is none. */
     private String encrypted() {
-        return admin.cluster("db").stream()
-                .flatMap(cluster -> Json.objects(cluster, "status", "conditions").stream())
-                .filter(condition -> Json.text(condition, "type").equals("Encrypted"))
+        return admin.cluster("db")
+                .flatMap(cluster -> Conditions.find(cluster, "Encrypted"))
                 .map(condition -> Json.text(condition, "status"))
-                .findFirst()
                 .orElse("");
     }
 

@@ -2,6 +2,7 @@ package io.operatorlib.quickstart.histories;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.quickstart.Conditions;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -64,9 +65,7 @@ final class Requests {
     }
 
     private boolean areCompleted() {
-        return Json.objects(cluster(), "status", "conditions").stream()
-                .anyMatch(condition -> Json.text(condition, "type").equals("RequestsCompleted")
-                        && Json.text(condition, "status").equals("True"));
+        return Conditions.isTrue(cluster(), "RequestsCompleted");
     }
 
     private String member(int choice) {

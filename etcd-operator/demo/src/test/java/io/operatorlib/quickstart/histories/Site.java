@@ -20,6 +20,7 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
+import io.operatorlib.quickstart.Conditions;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.ObjectStore;
 import io.operatorlib.spi.KubeApi;
@@ -96,11 +97,9 @@ final class Site {
     /** The condition {@code Ready} for the present spec; an empty object until there is one. */
     JsonObject ready(String kind, String name) {
         var resource = get(kind, name);
-        return Json.objects(resource, "status", "conditions").stream()
-                .filter(condition -> Json.text(condition, "type").equals("Ready")
-                        && Json.number(0, resource, "status", "observedGeneration")
-                                == Json.number(-1, resource, "metadata", "generation"))
-                .findFirst()
+        return Conditions.find(resource, "Ready")
+                .filter(any -> Json.number(0, resource, "status", "observedGeneration")
+                        == Json.number(-1, resource, "metadata", "generation"))
                 .orElseGet(JsonObject::new);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.BuildOutput;
+import io.operatorlib.quickstart.Conditions;
 import io.operatorlib.quickstart.Contents;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
@@ -76,12 +77,7 @@ final class Database implements AutoCloseable {
 
     /** Its reason and its message. */
     String condition(String type) {
-        return admin.cluster("db").stream()
-                .flatMap(etcd -> Json.objects(etcd, "status", "conditions").stream())
-                .filter(condition -> Json.text(condition, "type").equals(type))
-                .map(condition -> Json.text(condition, "reason") + ": " + Json.text(condition, "message"))
-                .findFirst()
-                .orElse("");
+        return admin.cluster("db").map(etcd -> Conditions.describe(etcd, type)).orElse("");
     }
 
     Map<String, String> written() throws Exception {

@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import io.etcd.jetcd.Client;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.BuildOutput;
+import io.operatorlib.quickstart.Conditions;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.WriteLog;
 import io.operatorlib.quickstart.releases.ClusterOfReleases.Release;
@@ -118,12 +119,6 @@ class InterruptedOperationsE2E {
         }
     }
 
-    private static boolean isTrue(JsonObject object, String type) {
-        return Json.objects(object, "status", "conditions").stream()
-                .anyMatch(condition -> Json.text(condition, "type").equals(type)
-                        && Json.text(condition, "status").equals("True"));
-    }
-
     /** An EtcdCluster on volumes, and what clients have written to it. */
     private static final class Database {
         private final ClusterOfReleases cluster;
@@ -168,7 +163,7 @@ class InterruptedOperationsE2E {
         void awaitRestore(String oldMember) {
             await(
                     "is restored",
-                    () -> isTrue(cluster.get(ETCD + "etcdrestores/" + name), "Ready")
+                    () -> Conditions.isTrue(cluster.get(ETCD + "etcdrestores/" + name), "Ready")
                             && record("restoration").isEmpty()
                             && pods().stream()
                                     .noneMatch(pod -> Json.key(pod).name().equals(oldMember)));
@@ -179,7 +174,7 @@ class InterruptedOperationsE2E {
         }
 
         boolean isReady() {
-            return isTrue(resource(), "Ready") && endpoints().size() == size;
+            return Conditions.isTrue(resource(), "Ready") && endpoints().size() == size;
         }
 
         /** Tells whether the operator has reported a write that the policy has refused. */
@@ -212,7 +207,7 @@ class InterruptedOperationsE2E {
         /** The members behind the client Service. */
         List<String> endpoints() {
             return pods().stream()
-                    .filter(pod -> isTrue(pod, "Ready")
+                    .filter(pod -> Conditions.isTrue(pod, "Ready")
                             && Json.text(pod, "metadata", "labels", GROUP + "role")
                                     .equals("voter"))
                     .map(pod -> "http://" + Json.text(pod, "status", "podIP") + ":2379")

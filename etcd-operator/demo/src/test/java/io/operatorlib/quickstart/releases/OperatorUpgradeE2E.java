@@ -9,6 +9,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.BuildOutput;
+import io.operatorlib.quickstart.Conditions;
 import io.operatorlib.quickstart.releases.ClusterOfReleases.Release;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -232,21 +233,13 @@ class OperatorUpgradeE2E {
         Await.until(
                 "db is ready, and nothing is rolled out",
                 () -> {
-                    JsonObject status = Json.object(cluster.get(CLUSTERS + "/db"), "status");
+                    JsonObject db = cluster.get(CLUSTERS + "/db");
+                    JsonObject status = Json.object(db, "status");
                     return Json.number(0, status, "ready") == 1
                             && Json.text(status, "phase").equals("Running")
                             && Json.object(status, "rollout").isEmpty()
-                            && Json.objects(status, "conditions").stream()
-                                    .filter(condition ->
-                                            Json.text(condition, "status").equals("True"))
-                                    .map(condition -> Json.text(condition, "type"))
-                                    .toList()
-                                    .containsAll(List.of(
-                                            "Ready",
-                                            "Reconciled",
-                                            "SpecAccepted",
-                                            "Authenticated",
-                                            "DeletionProtected"));
+                            && Stream.of("Ready", "Reconciled", "SpecAccepted", "Authenticated", "DeletionProtected")
+                                    .allMatch(type -> Conditions.isTrue(db, type));
                 },
                 () -> cluster.get(CLUSTERS + "/db").get("status"));
     }

@@ -9,6 +9,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.quickstart.BuildOutput;
+import io.operatorlib.quickstart.Conditions;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.ObjectStore;
 import io.operatorlib.quickstart.OnCluster;
@@ -114,12 +115,10 @@ final class Site {
     String describe(String kind, String name, String type) {
         var object = get(kind, name);
         long generation = Json.number(0, object, "metadata", "generation");
-        return Json.objects(object, "status", "conditions").stream()
-                .filter(condition -> Json.text(condition, "type").equals(type))
+        return Conditions.find(object, type)
                 .filter(condition -> Json.number(0, condition, "observedGeneration") == generation)
                 .map(found -> Json.text(found, "status") + " " + Json.text(found, "reason") + ": "
                         + Json.text(found, "message"))
-                .findFirst()
                 .orElse("");
     }
 

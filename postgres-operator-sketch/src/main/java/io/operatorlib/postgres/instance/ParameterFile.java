@@ -52,9 +52,9 @@ final class ParameterFile {
         String desired = text.toString();
         boolean first = !Files.exists(file);
         upToDate = !first && Files.readString(file).equals(desired);
-        boolean turn =
-                first || designation.system().isEmpty() || designation.restart().equals(instance);
-        if (upToDate || !turn) {
+        boolean isBootstrapping = designation.system().isEmpty();
+        boolean hasTurn = first || isBootstrapping || designation.restart().equals(instance);
+        if (upToDate || !hasTurn) {
             refused = "";
             refusal = "";
             return false;

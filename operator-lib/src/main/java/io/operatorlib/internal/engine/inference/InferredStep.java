@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.inference;
 
-import io.kubernetes.client.extended.controller.reconciler.Result;
 import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;

@@ -82,11 +82,13 @@ final class StepEvidence {
         String deleted = Json.text(from.object(), "metadata", "deletionTimestamp");
         return deleted.isEmpty()
                 || objects.live(attempt, job)
-                        .filter(live -> stateOf(live) == State.COMPLETE
-                                || Json.text(live, "metadata", "creationTimestamp")
-                                                .compareTo(deleted)
-                                        < 0)
+                        .filter(live -> stateOf(live) == State.COMPLETE || isCreatedBefore(live, deleted))
                         .isPresent();
+    }
+
+    /** The API server writes all timestamps in one format, so they can be compared as strings. */
+    private static boolean isCreatedBefore(JsonObject object, String timestamp) {
+        return Json.text(object, "metadata", "creationTimestamp").compareTo(timestamp) < 0;
     }
 
     private Stream<StoredObject> cached(ObjectRef object) {

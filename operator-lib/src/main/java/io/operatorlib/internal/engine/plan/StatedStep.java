@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.kubernetes.client.extended.controller.reconciler.Result;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.Step;
 import io.operatorlib.UntypedKind;

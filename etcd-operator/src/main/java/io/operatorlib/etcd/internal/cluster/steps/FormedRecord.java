@@ -53,20 +53,16 @@ final class FormedRecord {
         for (var member : view.members()) {
             var pod = inventory.pods().get(member.name());
             if (pod != null && !pod.terminating()) {
-                String role =
-                        member.state().voter() && !view.corrupt().isOutvoted(member.name()) ? view.voterRole() : null;
+                boolean servesClients =
+                        member.state().voter() && !view.corrupt().isOutvoted(member.name());
                 var joined = buildJoinAnnotations(member, pod);
-                plan = pod.annotations().entrySet().containsAll(joined.entrySet())
-                        ? plan.label(pod.named(), Labels.ROLE, role)
-                        : plan.patch(
-                                pod.named(),
-                                Map.of(
-                                        "metadata",
-                                        Map.of(
-                                                "annotations",
-                                                joined,
-                                                "labels",
-                                                Map.of(Labels.ROLE, view.voterRole()))));
+                boolean isAnnotated = pod.annotations().entrySet().containsAll(joined.entrySet());
+                if (isAnnotated) {
+                    plan = plan.label(pod.named(), Labels.ROLE, servesClients ? view.voterRole() : null);
+                } else {
+                    var metadata = Map.of("annotations", joined, "labels", Map.of(Labels.ROLE, view.voterRole()));
+                    plan = plan.patch(pod.named(), Map.of("metadata", metadata));
+                }
             }
         }
         return plan;

@@ -70,14 +70,15 @@ public final class VolumeExpansion {
     private Contribution propose() {
         var empty = Plan.<ClusterStatus>withoutStatus();
         var edits = new RefusedEdits(view.seen(), record);
-        boolean refused = !edits.findUnconfirmed().isEmpty() || view.target().state() == RolloutTarget.State.REFUSED;
+        boolean needsConfirmation = !edits.findUnconfirmed().isEmpty();
+        boolean refused = needsConfirmation || view.target().state() == RolloutTarget.State.REFUSED;
         var declared = inventory.declaredVolumes();
         var all = declared == null ? Contribution.NONE : Contribution.of(empty.condition(condition(declared, refused)));
         if (!record.rollouts().storageEdits()) {
             // one write at a time may record refused edits, and that of the cluster version comes first
-            boolean later =
+            boolean awaitsClusterVersion =
                     view.findMembership().isPresent() && !record.rollouts().known();
-            return later ? all : all.with(empty.patch(view.map(), edits.allowStorageEdits()));
+            return awaitsClusterVersion ? all : all.with(empty.patch(view.map(), edits.allowStorageEdits()));
         }
         if (declared == null || refused) {
             return all;

@@ -1,5 +1,8 @@
 package com.example.wiki;
 
+import static com.example.wiki.WikiOperator.WIKI;
+
+import com.example.wiki.WikiOperator.WikiSpec;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.Checks;
 import java.util.stream.Stream;
@@ -8,7 +11,7 @@ import org.junit.jupiter.api.TestFactory;
 import testsupport.Slow;
 
 /**
- * A sample of the runs of {@link WikiChaosTest}. Users copy that class, so it has neither a sample nor an annotation of this
+ * A sample of the runs of {@link WikiChaosTest}, with one more edit. Users copy that class, so it has neither a sample nor an annotation of this
  * repository. The module's pom runs it only in the nightly build, and by name.
  */
 @Slow
@@ -17,7 +20,9 @@ class WikiSampledChecksTest {
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
         return Checks.V0_6.tests(
-                WikiChaosTest.scenario(),
+                // the claim stays smaller than its template, so the library keeps inspecting it
+                WikiChaosTest.scenario()
+                        .edit("more storage", WIKI, "team", spec -> new WikiSpec(spec.image(), "2Gi", spec.metrics())),
                 Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

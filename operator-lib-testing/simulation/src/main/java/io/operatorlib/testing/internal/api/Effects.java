@@ -33,8 +33,10 @@ public final class Effects {
     /** The most effects that a report names. */
     private static final int SHOWN = 5;
 
-    private static final Pattern REPORT =
-            Pattern.compile("[A-Z]+ /[^?]*/(status|selfsubjectaccessreviews|events(/[^/?]+)?)(\\?.*)?");
+    private static final Pattern REPORT = Pattern.compile("[A-Z]+ /[^?]*/(status|events(/[^/?]+)?)(\\?.*)?");
+
+    /** A question about permissions is sent like a creation, but stores nothing. The library repeats some while a rollout has a warning. */
+    private static final Pattern ACCESS_REVIEW = Pattern.compile("POST /[^?]*/selfsubjectaccessreviews(\\?.*)?");
 
     private final Kernel kernel;
     private final List<CrashPoint> points;
@@ -146,10 +148,11 @@ public final class Effects {
 
     /** Records a write that the API server has answered. */
     void answered(ApiRequest request, int status, String answer) {
+        boolean createsEvent =
+                request.method() == ApiRequest.Method.POST && request.path().endsWith("/events");
         // the library sends an Event that the core API forbids to events.k8s.io, and that request is judged
-        if ((status == CONFLICT || (status == FORBIDDEN && request.path().startsWith("/api/v1/")))
-                && request.method() == ApiRequest.Method.POST
-                && request.path().endsWith("/events")) {
+        boolean isForbiddenByCoreApi = status == FORBIDDEN && request.path().startsWith("/api/v1/");
+        if (createsEvent && (status == CONFLICT || isForbiddenByCoreApi)) {
             excused.add(request.toString());
         }
         if (isOperator() && status < FIRST_FAILURE) {
@@ -228,7 +231,7 @@ public final class Effects {
         requireNoneDuring(run, effect -> false);
     }
 
-    /** Like {@link #requireNoneDuring(Runnable)}, but accepts writes of a status, Events, and questions about permissions. */
+    /** Like {@link #requireNoneDuring(Runnable)}, but accepts writes of a status, and Events. */
     public void requireOnlyReportsDuring(Runnable run) {
         requireNoneDuring(run, REPORT.asMatchPredicate());
     }
@@ -240,7 +243,7 @@ public final class Effects {
         var written = new ArrayList<>(done.subList(effects, done.size()));
         excused.subList(events, excused.size()).forEach(written::remove);
         repeated.ifPresent(all -> written.removeIf(all::isIntended));
-        written.removeIf(accepted);
+        written.removeIf(accepted.or(ACCESS_REVIEW.asMatchPredicate()));
         if (!written.isEmpty()) {
             List<String> distinct = written.stream()
                     .map(effect -> effect.replaceFirst("[?][{].*", ""))

@@ -106,8 +106,11 @@ public final class SpecEdits {
             // further runs tell what is random, and what a fresh start has differently with any spec
             Result unedited = startFresh(stage, start.spec(resource), 2);
             List<Result> edited = List.of(fresh, startFresh(stage, spec, 2));
-            stage.sim.pass(stage.external().untilAllPolledAgain());
-            stage.awaitNoProblem(() -> findProblem(stage, before, unedited, edited));
+            // a poll that is rarely needed can have an interval of a day, which takes minutes to simulate
+            if (findProblem(stage, before, unedited, edited).isPresent()) {
+                stage.sim.pass(stage.external().untilAllPolledAgain());
+                stage.awaitNoProblem(() -> findProblem(stage, before, unedited, edited));
+            }
         }
         Phase.of(stage)
                 .findNewReports(before.phase)

@@ -55,7 +55,7 @@ public final class EtcdOperator {
         return create(etcd, OperatorImage.of(System.getenv()), /* readsNodes= */ false, /* servesV1beta2= */ true);
     }
 
-    private static Operator create(Etcd etcd, OperatorImage image, boolean readsNodes, boolean servesV1beta2) {
+    static Operator create(Etcd etcd, OperatorImage image, boolean readsNodes, boolean servesV1beta2) {
         return Operator.named("etcd-operator")
                 .webhookServer(CustomResources.WEBHOOK)
                 .crd(CustomResources.CLUSTERS.serving(spoke -> servesV1beta2))

@@ -46,6 +46,7 @@ import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
 import io.operatorlib.etcd.internal.security.Users;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
+import io.operatorlib.etcd.sim.MemberFaults;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.annotation.processing.Generated;
 import org.junit.jupiter.api.Test;
+import testsupport.LibraryInternals;
 
 /**
  * The structure of the etcd operator: which packages and classes may depend on which.
@@ -157,6 +159,14 @@ final class EtcdArchitectureTest {
                 description,
                 type -> names.stream()
                         .anyMatch(name -> (type.getBaseComponentType().getName() + "$").startsWith(name + "$")));
+    }
+
+    @Test
+    void theTestThatUsersCopyNeedsOnlyPublicApi() {
+        assertThat(LibraryInternals.findUses(EtcdChecksTest.class, ROOT)).isEmpty();
+        assertThat(LibraryInternals.findUses(MemberFaults.class, ROOT))
+                .as("the search also finds indirect uses")
+                .anyMatch(use -> use.contains("ClusterState") && use.contains("internal.json.Json"));
     }
 
     @Test

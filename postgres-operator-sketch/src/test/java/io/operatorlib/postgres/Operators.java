@@ -18,6 +18,11 @@ public final class Operators {
         return PostgresOperator.create(poller(instances)).defaults(Defaults.V0_6);
     }
 
+    /** As it is installed, with leader election and both versions of the resource. */
+    public static Operator installed(Function<String, Asking> instances) {
+        return PostgresOperator.installed(poller(instances)).defaults(Defaults.V0_6);
+    }
+
     private static InstancePoller poller(Function<String, Asking> instances) {
         return new InstancePoller(instances.apply(""), instances);
     }

@@ -14,6 +14,7 @@ import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.etcd.model.ModelEtcdClient;
+import io.operatorlib.etcd.model.Writer;
 import io.operatorlib.etcd.sim.kubernetes.FixedRandom;
 import io.operatorlib.etcd.sim.kubernetes.StorageControllers;
 import io.operatorlib.internal.json.Json;

@@ -30,15 +30,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the instances of the pods, the real ones, each on a server of the model; and the operator's way to them. */
-final class ModelInstances implements ModelContainers.Programs<ModelData> {
+final class ModelInstances {
     /** A call that is answered, by a process on the same machine. */
     private static final Duration ROUND_TRIP = Duration.ofMillis(3);
+
+    /** The name of the cluster in the namespace {@code default} that runs on the given model. */
+    static final String CLUSTER = "db";
 
     /** The agent in an image with this tag ignores its token. */
     static final String WITHOUT_TOKENS = "0.2.0";
 
     private final Sim sim;
-    private final SimCluster cluster;
     private final PostgresModel world;
     private final Map<String, Running> byAddress = new TreeMap<>();
 
@@ -56,9 +58,8 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
     /** The instances for which a question has waited. */
     final Set<String> waitedFor = new TreeSet<>();
 
-    ModelInstances(Sim sim, SimCluster cluster, PostgresModel world) {
+    ModelInstances(Sim sim, PostgresModel world) {
         this.sim = sim;
-        this.cluster = cluster;
         this.world = world;
     }
 
@@ -125,15 +126,25 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
                 .findFirst();
     }
 
-    @Override
-    public Optional<Image> image(String name) {
-        return name.contains("nonexistent")
-                ? Optional.empty()
-                : Optional.of(new Image("model/" + name, List.of("instance"), List.of()));
+    /** The container runtime for a kubelet of this cluster. */
+    ModelContainers<ModelData> createRuntime(SimCluster cluster) {
+        var programs = new ModelContainers.Programs<ModelData>() {
+            @Override
+            public Optional<Image> image(String name) {
+                return name.contains("nonexistent")
+                        ? Optional.empty()
+                        : Optional.of(new Image("model/" + name, List.of("instance"), List.of()));
+            }
+
+            @Override
+            public ModelContainers.Program start(ModelContainers.Start<ModelData> start) {
+                return startInstance(cluster, start);
+            }
+        };
+        return new ModelContainers<>(programs, ModelData::new, sim.scheduler());
     }
 
-    @Override
-    public ModelContainers.Program start(ModelContainers.Start<ModelData> start) {
+    private Running startInstance(SimCluster cluster, ModelContainers.Start<ModelData> start) {
         var me = Identity.read(start.container().environment());
         var running = new Running();
         if (!start.container().image().contains(WITHOUT_TOKENS)) {
@@ -145,14 +156,14 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
                 me.name() + "-" + ++started,
                 () -> cluster.server().as(account),
                 ports -> run(running, me, ports, data),
-                this::counts,
+                request -> counts(cluster, request),
                 () -> start.ended().accept(running.done ? 0 : Exit.SIGKILL));
         byAddress.put(start.sandbox().address(), running);
         return running;
     }
 
     private void run(Running running, Identity me, SimPorts ports, ModelData data) throws InterruptedException {
-        var its = me.namespace().equals("default") && me.cluster().equals(TestCluster.NAME)
+        var its = me.namespace().equals("default") && me.cluster().equals(CLUSTER)
                 ? world
                 : otherWorlds.computeIfAbsent(me.namespace() + "/" + me.cluster(), any -> new PostgresModel(sim, true));
         var server = new ModelServer(me.name(), its, ports, data, running::alive);
@@ -166,7 +177,7 @@ final class ModelInstances implements ModelContainers.Programs<ModelData> {
     }
 
     /** Who holds the Lease says so again and again, which is no effect; nor is a question. */
-    private boolean counts(ApiRequest request) {
+    private static boolean counts(SimCluster cluster, ApiRequest request) {
         return request.path().contains("/leases/")
                 && !holder(request.body())
                         .equals(cluster.get(request.path())

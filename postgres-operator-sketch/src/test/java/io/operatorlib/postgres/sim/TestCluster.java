@@ -34,7 +34,7 @@ import java.util.function.UnaryOperator;
  * must hold after every step; and the words in which scenarios are told.
  */
 final class TestCluster {
-    static final String NAME = "db";
+    static final String NAME = ModelInstances.CLUSTER;
     static final String PODS = "/api/v1/namespaces/default/pods";
     static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
     static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/postgres-operator/leases/postgres-operator";
@@ -130,8 +130,8 @@ final class TestCluster {
         cluster = role.cluster(sim);
         world = new PostgresModel(sim, true);
         cluster.server().observe(this::hear);
-        instances = new ModelInstances(sim, cluster, world);
-        containers = new ModelContainers<>(instances, ModelData::new, sim.scheduler());
+        instances = new ModelInstances(sim, world);
+        containers = instances.createRuntime(cluster);
         sim.describing(this::report);
         sim.always(
                 "clients see one primary, and what they were told",

@@ -1,15 +1,13 @@
-package io.operatorlib.etcd.sim;
+package io.operatorlib.etcd.model;
 
-import io.operatorlib.etcd.model.EtcdModel;
-import io.operatorlib.etcd.model.LogEntry;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 
 /** An application that writes to a voting member now and then. The model checks that no acknowledged write is lost. */
-record Writer(Sim sim, EtcdModel model) {
+public record Writer(Sim sim, EtcdModel model) {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    void run() {
+    public void run() {
         try {
             for (int number = 0; true; number++) {
                 sim.scheduler().sleep(INTERVAL);

@@ -1,0 +1,60 @@
+package io.operatorlib.etcd;
+
+import static io.operatorlib.etcd.SimulatedEtcd.CLUSTER;
+
+import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.Checks;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import testsupport.Slow;
+
+/** The creation, a resize, an upgrade, a backup and the deletion of a cluster, under all checks of the test kit. */
+class EtcdChecksTest {
+    // region scenario
+    static ChaosScenario<SimulatedEtcd> scenario() {
+        return ChaosScenario.ofFixture("etcd", SimulatedEtcd::in, SimulatedEtcd::kubernetes)
+                .given("""
+                        apiVersion: etcd.database.coreos.com/v1
+                        kind: EtcdCluster
+                        metadata: {name: db}
+                        spec: {size: 3, version: 3.6.16, storage: {persistent: {size: 1Gi}}}
+                        ---
+                        apiVersion: etcd.database.coreos.com/v1
+                        kind: EtcdBackup
+                        metadata: {name: db}
+                        spec: {cluster: db, store: {type: S3, path: backups/etcd}}
+                        """)
+                .patch("resize", CLUSTER, "{\"spec\": {\"size\": 2}}")
+                .patch("upgrade", CLUSTER, "{\"spec\": {\"version\": \"3.7.3\"}}")
+                .invariant("no write is lost, and no step endangers the quorum", SimulatedEtcd::isSafe)
+                .eventually("the declared members serve", SimulatedEtcd::servesAsDeclared)
+                .eventually("the snapshot is in the store", SimulatedEtcd::isBackedUp)
+                .quietFor(Duration.ofMinutes(1))
+                // the bootstrap record keeps the spec of the first members
+                .ignoreField("configmaps", "data.template")
+                // a snapshot has the writes that the client has made by then
+                .ignoreField("etcdbackups", "status.snapshot")
+                // only the Job of the snapshot needs these, so they are not kept up after it
+                .ignoreObjects("configmaps", "db-backup")
+                .ignoreObjects("serviceaccounts", "db-backup")
+                .withoutCheck("conversions", "ClusterConversionTest and its siblings list what each version lacks");
+    }
+    // endregion
+
+    @Slow
+    @TestFactory
+    Stream<DynamicTest> itPassesAllChecks() {
+        return Checks.V0_6.tests(scenario());
+    }
+
+    /** All checks take minutes, so {@code mvn verify} makes a few runs of one of them. */
+    @TestFactory
+    Stream<DynamicTest> itSurvivesASampleOfCrashes() {
+        return Checks.V0_6
+                .tests(scenario(), Chaos.of(1).every(200))
+                .filter(check -> check.getDisplayName().equals("crashPoints"));
+    }
+}

@@ -1,0 +1,50 @@
+package io.operatorlib.postgres.sim;
+
+import static io.operatorlib.postgres.sim.SimulatedPostgres.CLUSTER;
+
+import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.testing.chaos.Checks;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import testsupport.Slow;
+
+/** The creation, a resize, an upgrade and the deletion of a cluster, under all checks of the test kit. */
+class PostgresChecksTest {
+    // region scenario
+    static ChaosScenario<SimulatedPostgres> scenario() {
+        return ChaosScenario.ofFixture("postgres", SimulatedPostgres::in, SimulatedPostgres::kubernetes)
+                .given("""
+                        apiVersion: postgres.operatorlib.io/v1beta1
+                        kind: PostgresCluster
+                        metadata: {name: db}
+                        spec: {instances: 3, image: "postgres:15.8", synchronous: true, storage: {size: 1Gi}}
+                        """)
+                .patch("resize", CLUSTER, "{\"spec\": {\"instances\": 2}}")
+                .patch("upgrade", CLUSTER, "{\"spec\": {\"image\": \"postgres:15.9\"}}")
+                .invariant("there is one primary, and no commit is lost", SimulatedPostgres::isSafe)
+                .eventually("the declared instances serve", SimulatedPostgres::servesAsDeclared)
+                .quietFor(Duration.ofSeconds(10))
+                // the designation counts its revisions, and has the position at which the last primary ended
+                .ignoreField("configmaps", "data.notice")
+                // the agents' effects are crash points too, and a crashed agent's container restarts
+                .ignoreField("pods", "status.containerStatuses");
+    }
+    // endregion
+
+    @Slow
+    @TestFactory
+    Stream<DynamicTest> itPassesAllChecks() {
+        return Checks.V0_6.tests(scenario());
+    }
+
+    /** All checks take minutes, so {@code mvn verify} makes a few runs of one of them. */
+    @TestFactory
+    Stream<DynamicTest> itSurvivesASampleOfCrashes() {
+        return Checks.V0_6
+                .tests(scenario(), Chaos.of(1).every(200))
+                .filter(check -> check.getDisplayName().equals("crashPoints"));
+    }
+}

@@ -5,6 +5,7 @@ import static io.operatorlib.etcd.SimulatedEtcd.CLUSTER;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
+import io.operatorlib.testing.chaos.Neighbour;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -27,7 +28,8 @@ class EtcdChecksTest {
                         metadata: {name: db}
                         spec: {cluster: db, store: {type: S3, path: backups/etcd}}
                         """)
-                .patch("resize", CLUSTER, "{\"spec\": {\"size\": 2}}")
+                .patch("grow", CLUSTER, "{\"spec\": {\"size\": 4}}")
+                .patch("shrink", CLUSTER, "{\"spec\": {\"size\": 2}}")
                 .patch("upgrade", CLUSTER, "{\"spec\": {\"version\": \"3.7.3\"}}")
                 .invariant("no write is lost, and no step endangers the quorum", SimulatedEtcd::isSafe)
                 .eventually("the declared members serve", SimulatedEtcd::servesAsDeclared)
@@ -40,6 +42,8 @@ class EtcdChecksTest {
                 // only the Job of the snapshot needs these, so they are not kept up after it
                 .ignoreObjects("configmaps", "db-backup")
                 .ignoreObjects("serviceaccounts", "db-backup")
+                .withoutNeighbour(
+                        Neighbour.NEW_UID, "a copy of a cluster that has lost its volumes must not start empty")
                 .withoutCheck("conversions", "ClusterConversionTest and its siblings list what each version lacks");
     }
     // endregion

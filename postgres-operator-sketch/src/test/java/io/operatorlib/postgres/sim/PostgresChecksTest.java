@@ -30,7 +30,8 @@ class PostgresChecksTest {
                 // the designation counts its revisions, and has the position at which the last primary ended
                 .ignoreField("configmaps", "data.notice")
                 // the agents' effects are crash points too, and a crashed agent's container restarts
-                .ignoreField("pods", "status.containerStatuses");
+                .ignoreField("pods", "status.containerStatuses")
+                .withoutCheck("freshStarts", "an upgrade hands over to another primary, unlike a fresh start");
     }
     // endregion
 

@@ -302,7 +302,9 @@ public final class Instance implements Agent {
         server.keepFor(designation.without(identity.name()).members());
         if (designation.system().isEmpty()) {
             server.admitReplicas();
-        } else if (!server.admits() && designation.system().equals(now.system())) {
+        } else if (server.admits()) {
+            problem = ""; // a step that failed earlier has succeeded now
+        } else if (designation.system().equals(now.system())) {
             problem = "";
             server.admitReplicas(); // the Secret may have been generated again
             server.admitWhile(term::leads);

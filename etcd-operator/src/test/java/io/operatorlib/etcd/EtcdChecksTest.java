@@ -37,6 +37,10 @@ class EtcdChecksTest {
                 .quietFor(Duration.ofMinutes(1))
                 // the bootstrap record keeps the spec of the first members
                 .ignoreField("configmaps", "data.template")
+                // a new member that has not joined yet is replaced if the version changes; the expectation counts the
+                // claims
+                .ignoreObjects("persistentvolumeclaims", "*")
+                .ignoreObjects("persistentvolumes", "*")
                 // a snapshot has the writes that the client has made by then
                 .ignoreField("etcdbackups", "status.snapshot")
                 // only the Job of the snapshot needs these, so they are not kept up after it

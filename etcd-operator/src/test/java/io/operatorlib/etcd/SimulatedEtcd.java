@@ -1,6 +1,7 @@
 package io.operatorlib.etcd;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.Defaults;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.model.EtcdModel;
@@ -24,6 +25,7 @@ import java.util.Optional;
 record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRuntime runtime) {
     static final String CLUSTER = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdclusters/db";
     static final String BACKUP = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups/db";
+    private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
 
     static SimulatedEtcd in(Sim sim) {
         var model = new EtcdModel(sim.scheduler(), sim::changed);
@@ -52,7 +54,7 @@ record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRunti
         return model.violations().isEmpty();
     }
 
-    /** Tells whether etcd itself has the members that the spec declares, and no others, and whether the status says so. */
+    /** Tells whether etcd itself has the members that the spec declares, each with a claim, and whether the status says so. */
     boolean servesAsDeclared() {
         Optional<JsonObject> cluster = findReady(CLUSTER);
         if (cluster.isEmpty()) {
@@ -64,11 +66,19 @@ record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRunti
         String id = cluster.get().getAsJsonObject("status").get("clusterId").getAsString();
         List<EtcdProcess> members = model.running(Long.parseUnsignedLong(id, 16));
         return members.size() == size
+                && countClaims() == size
                 && members.stream()
                         .allMatch(member -> member.release.toString().equals(version)
                                 && member.applied().peers().size() == size
                                 && member.applied().votes(member.id())
                                 && model.canRead(member));
+    }
+
+    private long countClaims() {
+        return kubernetes.list(CLAIMS).stream()
+                .map(claim -> claim.getAsJsonObject("metadata").getAsJsonObject("labels"))
+                .filter(labels -> labels != null && new JsonPrimitive("db").equals(labels.get("etcd_cluster")))
+                .count();
     }
 
     /** Tells whether the store has the snapshot that the EtcdBackup reports. */

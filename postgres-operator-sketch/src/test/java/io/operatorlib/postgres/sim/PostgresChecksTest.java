@@ -20,18 +20,19 @@ class PostgresChecksTest {
                         apiVersion: postgres.operatorlib.io/v1beta1
                         kind: PostgresCluster
                         metadata: {name: db}
-                        spec: {instances: 3, image: "postgres:15.8", synchronous: true, storage: {size: 1Gi}}
+                        spec: {instances: 3, primary: db-1, image: "postgres:15.8", synchronous: true, storage: {size: 1Gi}}
                         """)
                 .patch("resize", CLUSTER, "{\"spec\": {\"instances\": 2}}")
                 .patch("upgrade", CLUSTER, "{\"spec\": {\"image\": \"postgres:15.9\"}}")
                 .invariant("there is one primary, and no commit is lost", SimulatedPostgres::isSafe)
                 .eventually("the declared instances serve", SimulatedPostgres::servesAsDeclared)
                 .quietFor(Duration.ofSeconds(10))
-                // the designation counts its revisions, and has the position at which the last primary ended
+                // these record the past: the switchovers of an upgrade, and the containers that it has replaced
                 .ignoreField("configmaps", "data.notice")
+                .ignoreField("postgresclusters", "status.*timeline")
+                .ignoreField("pods", "metadata.annotations.*/replaced-container")
                 // the agents' effects are crash points too, and a crashed agent's container restarts
-                .ignoreField("pods", "status.containerStatuses")
-                .withoutCheck("freshStarts", "an upgrade hands over to another primary, unlike a fresh start");
+                .ignoreField("pods", "status.containerStatuses");
     }
     // endregion
 

@@ -8,6 +8,7 @@ from collections import Counter
 from functools import partial
 from pathlib import Path
 from urllib.parse import quote, unquote, urlsplit
+from xml.etree.ElementTree import SubElement
 
 from markdown import Extension
 from markdown.treeprocessors import Treeprocessor
@@ -22,6 +23,9 @@ REVISION = os.environ.get("SITE_REVISION") or "main"
 
 # Most searches come from users, so the contributors' pages rank below theirs.
 CONTRIBUTING_BOOST = 0.2
+
+# In a table, a name with more characters may break after its dots, so that it leaves room for the other columns.
+LONG_NAME = 30
 
 # A warning of this logger fails a strict build.
 log = logging.getLogger("mkdocs.hooks")
@@ -55,12 +59,14 @@ def on_page_markdown(markdown, page, config, files):
 
 
 def navigation():
-    """Returns a section for each heading of the index, with the pages that are linked below it."""
+    """Returns a section for each heading of the index, with the pages that are first linked below it."""
     sections = [{"Overview": INDEX}]
+    listed = set()
     for section in (DOCS / INDEX).read_text(encoding="utf-8").split("\n## ")[1:]:
         title, _, text = section.partition("\n")
         pages = re.findall(r"\]\((\w[\w./-]*\.md)\)", text)
-        sections.append({title: list(dict.fromkeys(pages))})
+        sections.append({title: [page for page in dict.fromkeys(pages) if page not in listed]})
+        listed.update(pages)
     if JAVADOC:
         sections.append({"Javadoc": "javadoc/index.html"})
     return sections
@@ -88,12 +94,16 @@ class GitHubPage(Extension):
 
 
 class Tables(Treeprocessor):
-    """Unescapes pipes in code as GitHub does, and labels the cells of wide tables for manual.css."""
+    """Unescapes pipes in code as GitHub does, lets long names break, and labels the cells of wide tables for manual.css."""
 
     def run(self, root):
         for table in root.iter("table"):
             for code in table.iter("code"):
                 code.text = (code.text or "").replace("\\|", "|")
+                if len(code.text) > LONG_NAME:
+                    code.text, *rest = re.split(r"(?<=[a-z]\.)(?=[a-z])", code.text)
+                    for part in rest:
+                        SubElement(code, "wbr").tail = part
             headings = ["".join(cell.itertext()) for cell in table.iter("th")]
             if len(headings) > 2:
                 table.set("data-wide", "")

@@ -29,8 +29,8 @@ class EtcdChecksTest {
                         spec: {cluster: db, store: {type: S3, path: backups/etcd}}
                         """)
                 .patch("grow", CLUSTER, "{\"spec\": {\"size\": 4}}")
-                .patch("shrink", CLUSTER, "{\"spec\": {\"size\": 2}}")
                 .patch("upgrade", CLUSTER, "{\"spec\": {\"version\": \"3.7.3\"}}")
+                .patch("shrink", CLUSTER, "{\"spec\": {\"size\": 2}}")
                 .invariant("no write is lost, and no step endangers the quorum", SimulatedEtcd::isSafe)
                 .eventually("the declared members serve", SimulatedEtcd::servesAsDeclared)
                 .eventually("the snapshot is in the store", SimulatedEtcd::isBackedUp)

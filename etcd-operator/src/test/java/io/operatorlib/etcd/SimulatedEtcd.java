@@ -2,6 +2,7 @@ package io.operatorlib.etcd;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Defaults;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.model.EtcdModel;
@@ -11,6 +12,7 @@ import io.operatorlib.etcd.model.ModelEtcdClient;
 import io.operatorlib.etcd.model.Writer;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.cluster.SimulatedStorage;
 import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import io.operatorlib.testing.cluster.kubelet.Kubelet;
@@ -46,10 +48,39 @@ record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRunti
         SimulatedStorage.addTo(kubernetes);
         sim.scheduler().fork("client", new Writer(sim, model)::run);
         sim.describing(() -> "violations: " + model.violations() + "\nprocesses: " + model.running(any -> true));
-        return new SimulatedEtcd(kubernetes, model, runtime);
+        var fixture = new SimulatedEtcd(kubernetes, model, runtime);
+        kubernetes.server().observe(fixture::checkDeletion);
+        return fixture;
     }
 
-    /** The model notices, for example, a lost write, and a change of the membership that endangers the quorum. */
+    /** The operator may delete the pod of a voter only if a majority stays. One or two voters have no member to spare. */
+    private void checkDeletion(LoggedRequest request) {
+        boolean deletesPod =
+                request.verb().equals("delete") && request.resource().equals("pods") && request.changed();
+        if (!deletesPod || !kubernetes.isByOperator(request)) {
+            return;
+        }
+        for (var deleted : model.running(process -> process.flags.name().equals(request.name()))) {
+            var state = model.agreed(deleted.dir.clusterId());
+            long voters = state.peers().stream().filter(peer -> !peer.learner()).count();
+            long staying = model.running(deleted.dir.clusterId()).stream()
+                    .filter(member -> state.votes(member.id()) && hasStayingPod(request.namespace(), member))
+                    .count();
+            if (state.votes(deleted.id()) && voters > 2 && staying <= voters / 2) {
+                model.violation(
+                        "the deletion of " + request.name() + " leaves " + staying + " of " + voters + " voters");
+            }
+        }
+    }
+
+    private boolean hasStayingPod(String namespace, EtcdProcess member) {
+        return kubernetes
+                .get(V1Pod.class, namespace + "/" + member.flags.name())
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .isPresent();
+    }
+
+    /** The model notices, for example, a lost write, and a change of the membership or a deletion that endangers the quorum. */
     boolean isSafe() {
         return model.violations().isEmpty();
     }

@@ -1,6 +1,7 @@
 package io.operatorlib.postgres.sim;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.postgres.Operators;
 import io.operatorlib.testing.Sim;
@@ -36,7 +37,10 @@ record SimulatedPostgres(SimCluster kubernetes, PostgresModel model) {
         return model.violations().isEmpty();
     }
 
-    /** Tells whether the declared number of servers run the declared image, and whether clients reach the primary by its label. */
+    /**
+     * Tells whether the declared number of servers run the declared image, whether commits wait for a replica as declared, and
+     * whether clients reach the primary by its label.
+     */
     boolean servesAsDeclared() {
         Optional<JsonObject> spec = kubernetes
                 .get(CLUSTER)
@@ -50,7 +54,11 @@ record SimulatedPostgres(SimCluster kubernetes, PostgresModel model) {
                 .flatMap(server -> kubernetes.get(V1Pod.class, server.name).stream())
                 .toList();
         String image = spec.get().get("image").getAsString();
-        return pods.size() == spec.get().get("instances").getAsInt()
+        boolean waitsForReplica = !model.primary().get().waitsFor().isEmpty();
+        boolean mustWait = new JsonPrimitive(true).equals(spec.get().get("synchronous")) && pods.size() > 1;
+        return model.writes() > 0
+                && waitsForReplica == mustWait
+                && pods.size() == spec.get().get("instances").getAsInt()
                 && pods.stream()
                         .allMatch(pod -> image.equals(
                                 pod.getSpec().getContainers().get(0).getImage()))

@@ -37,8 +37,7 @@ class EtcdChecksTest {
                 .quietFor(Duration.ofMinutes(1))
                 // the bootstrap record keeps the spec of the first members
                 .ignoreField("configmaps", "data.template")
-                // a new member that has not joined yet is replaced if the version changes; the expectation counts the
-                // claims
+                // an upgrade replaces a member that has not joined yet, so servesAsDeclared counts the claims instead
                 .ignoreObjects("persistentvolumeclaims", "*")
                 .ignoreObjects("persistentvolumes", "*")
                 // a snapshot has the writes that the client has made by then

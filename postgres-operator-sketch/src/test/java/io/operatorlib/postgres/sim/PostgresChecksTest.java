@@ -22,14 +22,16 @@ class PostgresChecksTest {
                         metadata: {name: db}
                         spec: {instances: 3, primary: db-1, image: "postgres:15.8", synchronous: true, storage: {size: 1Gi}}
                         """)
-                .patch("resize", CLUSTER, "{\"spec\": {\"instances\": 2}}")
+                .patch("shrink and switch over", CLUSTER, "{\"spec\": {\"instances\": 2, \"primary\": \"db-2\"}}")
                 .patch("upgrade", CLUSTER, "{\"spec\": {\"image\": \"postgres:15.9\"}}")
                 .invariant("there is one primary, and no commit is lost", SimulatedPostgres::isSafe)
                 .eventually("the declared instances serve", SimulatedPostgres::servesAsDeclared)
                 .quietFor(Duration.ofSeconds(10))
-                // these record the past: the switchovers of an upgrade, and the containers that it has replaced
+                // these record the past: the switchovers, and the containers that an upgrade has replaced
                 .ignoreField("configmaps", "data.notice")
                 .ignoreField("postgresclusters", "status.*timeline")
+                .ignoreField("polls", "*.epoch")
+                .ignoreField("polls", "*.timeline")
                 .ignoreField("pods", "metadata.annotations.*/replaced-container")
                 // the agents' effects are crash points too, and a crashed agent's container restarts
                 .ignoreField("pods", "status.containerStatuses");

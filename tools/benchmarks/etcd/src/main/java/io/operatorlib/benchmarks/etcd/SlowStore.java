@@ -23,6 +23,7 @@ import io.operatorlib.etcd.internal.continuous.log.SegmentReader;
 import io.operatorlib.etcd.internal.continuous.log.SegmentWriter;
 import io.operatorlib.etcd.internal.snapshot.Catalog;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
+import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
 import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -140,11 +141,12 @@ public final class SlowStore {
         var segment = findLastChange(bucket).orElseThrow();
         var stored = new ArrayList<KeyValue>();
         try (var in = encoding.decode(segment.key(), Files.newInputStream(locate(bucket, segment.key())))) {
-            SegmentReader.read(segment, in, entry -> {
-                if (entry instanceof LogEntry.Change change) {
-                    stored.add(change.event().getKv());
-                }
-            });
+            SegmentReader.read(
+                    segment, in, new SegmentReader.Limit(ValueLimits.responseBytes(), ValueLimits.ADVICE), entry -> {
+                        if (entry instanceof LogEntry.Change change) {
+                            stored.add(change.event().getKv());
+                        }
+                    });
         }
         checkState(stored.equals(changed), "%s has other changes than etcd", segment.key());
     }

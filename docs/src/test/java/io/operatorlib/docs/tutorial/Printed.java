@@ -33,7 +33,7 @@ record Printed(List<String> lines) {
                 .replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "<uid>")
                 .replaceAll("-[0-9a-f]{8,10}-[a-z0-9]{5}\\b", "-<generated>")
                 .replaceAll("\\bdb-[a-z0-9]{5}\\b", "db-<generated>")
-                .replaceAll("\\b[0-9a-f]{15,16}\\b", "<id>")
+                .replaceAll("\\b[0-9a-f]{11,16}\\b", "<id>") // etcd prints an ID without its leading zeros
                 .replaceAll("\\b\\d+(\\.\\d+)?(ms|[smhd])(\\d+[smhd])?\\b", "<age>")
                 .replaceAll("\\s+", " ")
                 .strip();

@@ -282,7 +282,7 @@ spec:
         runAsUser: 65532
       containers:
       - name: postgres-operator
-        image: "localhost/postgres-operator:0.6.0-SNAPSHOT"
+        image: "localhost/postgres-operator:0.6.0"
         env:
         - name: POD_IP
           valueFrom:

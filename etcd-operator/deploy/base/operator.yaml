@@ -337,7 +337,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: etcd-operator
-        image: localhost/etcd-operator:0.6.0-SNAPSHOT
+        image: localhost/etcd-operator:0.6.0
         env:
         - name: POD_IP
           valueFrom:

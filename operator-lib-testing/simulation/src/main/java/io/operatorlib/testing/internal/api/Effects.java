@@ -253,8 +253,8 @@ public final class Effects {
             throw new SimulationFailure(
                     Invariants.NO_IDLE_WRITES,
                     "the operator wrote in a steady state: " + distinct + ", " + written.size() + " in all\n"
-                            + "advice: if this is periodic work, declare it: ignoreEffects(\"" + distinct.get(0)
-                            + "\")",
+                            + "advice: if this is periodic work, declare it: ChaosScenario.ignoreEffects(\""
+                            + distinct.get(0) + "\")",
                     null);
         }
     }

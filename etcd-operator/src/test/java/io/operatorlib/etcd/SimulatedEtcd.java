@@ -105,10 +105,12 @@ record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRunti
                                 && model.canRead(member));
     }
 
+    /** A change to {@code emptyDir} keeps the former claims as retired ones, which belong to no member. */
     private long countClaims() {
         return kubernetes.list(CLAIMS).stream()
                 .map(claim -> claim.getAsJsonObject("metadata").getAsJsonObject("labels"))
                 .filter(labels -> labels != null && new JsonPrimitive("db").equals(labels.get("etcd_cluster")))
+                .filter(labels -> !labels.has("etcd.database.coreos.com/retired"))
                 .count();
     }
 

@@ -6,9 +6,11 @@ import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import testsupport.Slow;
 
 /** The creation, a resize, an upgrade and the deletion of a cluster, under all checks of the test kit. */
@@ -38,7 +40,9 @@ class PostgresChecksTest {
     }
     // endregion
 
+    /** The check crashPoints alone makes over 500 runs, which take a quarter of an hour of CPU time. */
     @Slow
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
         return Checks.V0_6.tests(scenario());

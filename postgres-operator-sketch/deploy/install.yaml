@@ -282,7 +282,7 @@ spec:
         runAsUser: 65532
       containers:
       - name: postgres-operator
-        image: "localhost/postgres-operator:0.6.0"
+        image: "localhost/postgres-operator:0.7.0-SNAPSHOT"
         env:
         - name: POD_IP
           valueFrom:

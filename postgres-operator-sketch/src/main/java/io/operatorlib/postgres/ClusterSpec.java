@@ -67,7 +67,7 @@ record ClusterSpec(
     static final long MAXIMUM_LAG = 16L << 20;
 
     /** The default image. It is not published: nodes must have loaded it. An existing cluster keeps its image. */
-    static final String IMAGE = "localhost/postgres-instance:0.6.0";
+    static final String IMAGE = "localhost/postgres-instance:0.7.0-SNAPSHOT";
 
     /** The spec of a program that knows the fields of the first release. */
     static ClusterSpec of(PostgresSpec spec) {

@@ -576,6 +576,37 @@ public record Plan<T>(
         return new Plan<>(status, steps, conditions, notes, finalizers, Optional.of(time));
     }
 
+    /** Whether the plan has a step. A status, conditions and Events are no steps. */
+    public boolean hasSteps() {
+        return !steps.isEmpty();
+    }
+
+    /** The objects of a class that the plan applies, also in its independent parts. */
+    public <O extends KubernetesObject> List<O> applied(Class<O> type) {
+        return flatten(steps)
+                .flatMap(step -> step instanceof Step.Apply apply ? Stream.of(apply.object()) : Stream.empty())
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    /** Whether the plan deletes an observed object of a class, also in an independent part. */
+    public boolean deletes(Class<? extends KubernetesObject> type) {
+        return flatten(steps)
+                .anyMatch(step -> step instanceof Step.Delete delete
+                        && type.isAssignableFrom(delete.target().type()));
+    }
+
+    /** The same steps and timer, without the status, the conditions and the Events. */
+    public <U> Plan<U> withoutReports() {
+        return new Plan<>(null, steps, List.of(), List.of(), finalizers, requeueAfter);
+    }
+
+    private static Stream<Step> flatten(List<Step> steps) {
+        return steps.stream()
+                .flatMap(step -> step instanceof Step.Independent part ? flatten(part.steps()) : Stream.of(step));
+    }
+
     private static <E> List<E> plus(List<E> list, E more) {
         var all = new ArrayList<>(list);
         all.add(more);

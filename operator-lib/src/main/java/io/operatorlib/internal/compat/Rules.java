@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  */
 public final class Rules {
     /** Those of an operator that selects none. */
-    public static final Defaults UNSELECTED = Defaults.V0_2;
+    public static final Defaults UNSELECTED = Defaults.V0_6;
 
     /** Those that a new operator should select. */
     public static final Defaults LATEST = Collections.max(List.of(Defaults.values()));

@@ -60,7 +60,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: tools/prepare-debian "$JDK_25"
+      - run: tools/programs/prepare-debian "$JDK_25"
         env:
           JDK_25: ${{ steps.jdk25.outputs.path }}
       # the tests run the quickstart and the tutorials without root
@@ -89,7 +89,7 @@ jobs:
         uses: actions/cache/restore@v5
         with:
           path: /var/cache/operatorlib
-          key: programs-${{ hashFiles('tools/*-binaries', 'tools/*-program*', 'tools/*-server', 'tools/compatibility/*release*') }}
+          key: programs-${{ hashFiles('tools/*-binaries', 'tools/*-program*', 'tools/programs/*', 'tools/compatibility/*release*') }}
       - id: fetch
         if: steps.programs.outputs.cache-hit != 'true' && github.ref == 'refs/heads/main'
         run: tools/test-programs --all

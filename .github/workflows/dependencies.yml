@@ -20,4 +20,4 @@ jobs:
           go-version: stable
           cache: false
       - run: go install github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.2.2
-      - run: tools/check-dependencies
+      - run: tools/releasing/check-dependencies

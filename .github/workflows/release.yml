@@ -55,7 +55,7 @@ jobs:
         if: vars.RELEASE_CENTRAL == 'true'
         run: |
           gpg --batch --import <<< "$SIGNING_KEY"
-          tools/publish-release target/release central
+          tools/releasing/publish-release target/release central
         env:
           CENTRAL_USER: ${{ secrets.CENTRAL_USER }}
           CENTRAL_PASSWORD: ${{ secrets.CENTRAL_PASSWORD }}
@@ -70,17 +70,17 @@ jobs:
           fi
           skopeo login --username "$REGISTRY_USER" --password-stdin "$host" <<< "$REGISTRY_PASSWORD"
           helm registry login --username "$REGISTRY_USER" --password-stdin "$host" <<< "$REGISTRY_PASSWORD"
-          tools/publish-release target/release images
-          tools/publish-release target/release chart
+          tools/releasing/publish-release target/release images
+          tools/releasing/publish-release target/release chart
         env:
           GH_TOKEN: ${{ github.token }}
           REGISTRY_USER: ${{ secrets.REGISTRY_USER }}
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
       - if: env.RELEASE_REPOSITORY != ''
-        run: tools/publish-release target/release maven
+        run: tools/releasing/publish-release target/release maven
         env:
           MAVEN_USER: ${{ secrets.MAVEN_USER }}
           MAVEN_PASSWORD: ${{ secrets.MAVEN_PASSWORD }}
-      - run: tools/publish-release target/release github
+      - run: tools/releasing/publish-release target/release github
         env:
           GH_TOKEN: ${{ github.token }}

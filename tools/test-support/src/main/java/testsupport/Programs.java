@@ -48,7 +48,7 @@ public final class Programs {
 
     /** A small application with etcd's Go client. */
     public static Path goClient() {
-        return find("an application with etcd's Go client", "go-client-program").get(0);
+        return find("an application with etcd's Go client", "programs/go-client-program").get(0);
     }
 
     /** The folder with kube-apiserver, its etcd, kube-controller-manager and kubectl. */
@@ -70,52 +70,52 @@ public final class Programs {
 
     /** The program versitygw. */
     public static Path s3Server() {
-        return find("an S3 server", "s3-server").get(0);
+        return find("an S3 server", "programs/s3-server").get(0);
     }
 
     /** The program azurite-blob, an emulator of Azure Blob Storage. */
     public static Path azureServer() {
-        return find("Azurite", "azure-server").get(0);
+        return find("Azurite", "programs/azure-server").get(0);
     }
 
     /** The program fake-gcs-server, an emulator of Google Cloud Storage. */
     public static Path gcsServer() {
-        return find("fake-gcs-server", "gcs-server").get(0);
+        return find("fake-gcs-server", "programs/gcs-server").get(0);
     }
 
     /** The program moto_server, an emulator of AWS. */
     public static Path motoServer() {
-        return find("moto", "moto-server").get(0);
+        return find("moto", "programs/moto-server").get(0);
     }
 
     /** The program prometheus. */
     public static Path prometheus() {
-        return find("Prometheus", "prometheus-program", "prometheus").get(0);
+        return find("Prometheus", "programs/prometheus-program", "prometheus").get(0);
     }
 
     /** The program promtool, which tests the rules of Prometheus. */
     public static Path promtool() {
-        return find("promtool", "prometheus-program", "promtool").get(0);
+        return find("promtool", "programs/prometheus-program", "promtool").get(0);
     }
 
     /** The program helm. */
     public static Path helm() {
-        return find("helm", "conda-program", "helm").get(0);
+        return find("helm", "programs/conda-program", "helm").get(0);
     }
 
     /** The program helm of version 4. */
     public static Path helm4() {
-        return find("Helm 4", "conda-program", "helm4").get(0);
+        return find("Helm 4", "programs/conda-program", "helm4").get(0);
     }
 
     /** The program argocd, which also contains the servers of Argo CD. */
     public static Path argoCd() {
-        return find("Argo CD", "conda-program", "argocd").get(0);
+        return find("Argo CD", "programs/conda-program", "argocd").get(0);
     }
 
     /** The program redis-server, which Argo CD needs as its cache. */
     public static Path redis() {
-        return find("Redis", "conda-program", "redis-server").get(0);
+        return find("Redis", "programs/conda-program", "redis-server").get(0);
     }
 
     /** The first of these programs that is on the {@code PATH}. */

@@ -1,7 +1,6 @@
 package com.example.shop
 
 import io.operatorlib.Controller
-import io.operatorlib.Defaults
 import io.operatorlib.Kind
 import io.operatorlib.Operator
 import io.operatorlib.Plan
@@ -23,7 +22,6 @@ data class ShopStatus(val applied: ShopSpec)
 fun main(args: Array<String>) {
     val shop = Kind.of("example.com", "v1", "Shop", ShopSpec::class.java, ShopStatus::class.java)
     Operator.named("shop-operator")
-        .defaults(Defaults.V0_6)
         .crd(Crd.hub(shop))
         .controller(Controller.of(shop).reconcile { seen -> Plan.of(ShopStatus(seen.spec())) })
         .run(*args)

@@ -3,7 +3,6 @@ package com.example;
 
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -46,7 +45,6 @@ public final class ShareOperator {
                 .listingDelay(Duration.ofMillis(200)) // a network file system may show a change late
                 .interval(Duration.ofSeconds(2));
         Operator.named("share-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SHARE))
                 .controller(Controller.of(SHARE).manages(server).reconcile(ShareOperator::reconcile))
                 .withoutHttpServer()

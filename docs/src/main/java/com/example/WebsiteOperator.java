@@ -11,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -70,7 +69,6 @@ public final class WebsiteOperator {
 
     static Operator operator() {
         return Operator.named("website-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND)
                         .revision(2)
                         .printerColumn("Title", ".spec.title")

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Table;
 import com.google.common.collect.TreeBasedTable;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -104,7 +103,6 @@ class ClientOutageTest {
         var notes = ExternalSystem.of(BOARD, "example.com/notes", meta -> "boards/" + meta.key())
                 .kind(NOTE, client);
         return Operator.named("boards")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(BOARD))
                 .controller(Controller.of(BOARD)
                         .manages(notes)
@@ -121,8 +119,7 @@ class ClientOutageTest {
     private static void runOutages(boolean hidesErrors) throws Throwable {
         var scenario = ChaosScenario.ofFixture("board", sim -> start(sim, hidesErrors), cluster -> cluster)
                 .given(BOARD, "news", new Spec("hello"));
-        Checks.V0_6
-                .tests(scenario)
+        Checks.tests(scenario)
                 .filter(test -> test.getDisplayName().equals("outages"))
                 .findFirst()
                 .orElseThrow()

@@ -11,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -36,7 +35,7 @@ class FailedJobTest {
     private static final Kind<ShopSpec, ShopStatus> SHOP =
             Kind.of("example.com", "v1", "Shop", ShopSpec.class, ShopStatus.class);
     private static final Operator OPERATOR =
-            Operator.named("shops").defaults(Defaults.V0_6).crd(Crd.hub(SHOP));
+            Operator.named("shops").crd(Crd.hub(SHOP));
 
     // region failed-job-test
     private static Observed.Builder<ShopSpec, ShopStatus> shop(String image) {

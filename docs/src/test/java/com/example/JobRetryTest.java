@@ -8,7 +8,6 @@ import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -68,7 +67,6 @@ class JobRetryTest {
 
     private static Operator operator() {
         return Operator.named("shops")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SHOP))
                 .controller(Controller.of(SHOP).owns(V1Job.class).reconcile(JobRetryTest::reconcile));
     }
@@ -99,8 +97,7 @@ class JobRetryTest {
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
                 .given(SHOP, "books", new ShopSpec("shop:1"))
                 .eventually("the shop is ready", cluster -> cluster.isReady(SHOP, "books"));
-        List<DynamicTest> tests = Checks.V0_6
-                .tests(scenario)
+        List<DynamicTest> tests = Checks.tests(scenario)
                 .filter(test -> test.getDisplayName().endsWith("Jobs"))
                 .toList();
         assertThat(tests).hasSize(2);

@@ -5,7 +5,6 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.util.Yaml;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.testing.PlannedSteps;
 import io.operatorlib.testing.chaos.Chaos;
@@ -23,7 +22,6 @@ class PlannedYamlTest {
     @Test
     void anApiServerAcceptsThePlannedChildren(@TempDir Path folder) throws IOException {
         var seen = Observed.of(WebsiteOperator.KIND, "default", "hello", new WebsiteSpec("Hello", "It works."))
-                .defaults(Defaults.V0_6)
                 .build();
         Path file = folder.resolve("children.yaml");
 

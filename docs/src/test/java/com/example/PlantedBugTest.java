@@ -10,7 +10,6 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -47,7 +46,6 @@ class PlantedBugTest {
         return ChaosScenario.ofOperator(
                         "website",
                         () -> Operator.named("website-operator")
-                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(WebsiteOperator.KIND))
                                 .controller(Controller.of(WebsiteOperator.KIND)
                                         .owns(V1ConfigMap.class)
@@ -70,8 +68,7 @@ class PlantedBugTest {
     }
 
     private static void run(String check, Path folder) throws Throwable {
-        Checks.V0_6
-                .tests(
+        Checks.tests(
                         scenario().fault(WebsiteFaultsTest.serviceIsDeleted()),
                         Chaos.of(5).into(folder))
                 .filter(test -> test.getDisplayName().equals(check))

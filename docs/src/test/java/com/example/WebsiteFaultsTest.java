@@ -24,7 +24,7 @@ class WebsiteFaultsTest {
                 .edit("another title", KIND, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
                 .edit("the old title", KIND, "hello", spec -> new WebsiteSpec("Hello", spec.page()))
                 .eventually("the page has the title, and somebody serves it", WebsiteFaultsTest::isServed);
-        return Checks.V0_6.tests(website.fault(serviceIsDeleted()));
+        return Checks.tests(website.fault(serviceIsDeleted()));
     }
 
     static Fault<SimCluster> serviceIsDeleted() {

@@ -9,7 +9,6 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -95,7 +94,6 @@ final class BrokerOperator {
                 // endregion
                 .reconcile(BrokerOperator::reconcile);
         return Operator.named("broker-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(BROKER))
                 .controller(controller);
     }

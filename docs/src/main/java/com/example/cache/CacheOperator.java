@@ -14,7 +14,6 @@ import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -74,7 +73,6 @@ public final class CacheOperator {
 
     static Operator operator() {
         return Operator.named("cache-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND).printerColumn("Ready", ".status.ready", "integer"))
                 .controller(Controller.of(KIND).owns(V1Deployment.class).reconcile(CacheOperator::reconcile));
     }

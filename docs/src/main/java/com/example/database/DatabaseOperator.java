@@ -8,7 +8,6 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -94,7 +93,6 @@ final class DatabaseOperator {
                 // endregion
                 .reconcile(DatabaseOperator::reconcile);
         return Operator.named("database-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(DATABASE))
                 .controller(controller);
     }

@@ -1,7 +1,6 @@
 package com.example.portal;
 
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.Selection;
 import io.operatorlib.conversion.ConversionServer;
@@ -16,7 +15,6 @@ public final class PortalOperator {
     // region portal-operator
     static Operator operator(Tenants tenants) {
         return Operator.named(NAME)
-                .defaults(Defaults.V0_6)
                 .crd(PortalApi.PORTAL_CRD.release("1.0.0"))
                 .crd(PortalApi.TENANT_CRD.release("1.0.0"))
                 .controller(PortalReconciler.controller())

@@ -5,7 +5,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionContext;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -103,7 +102,6 @@ final class QueueOperator {
 
     static Operator operator(Supplier<String> broker) {
         return Operator.named("queue-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(QUEUE))
                 .controller(Controller.of(QUEUE)
                         .owns(V1Secret.class)

@@ -6,7 +6,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.KubeApis;
 import io.operatorlib.Observed;
@@ -64,7 +63,6 @@ final class RemoteLoginOperator {
                 .reconcile(RemoteLoginOperator::reconcile);
         // endregion
         return Operator.named("remote-login-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(LOGIN))
                 .controller(controller);
     }

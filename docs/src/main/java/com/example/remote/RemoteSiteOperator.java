@@ -16,7 +16,6 @@ import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -91,7 +90,6 @@ final class RemoteSiteOperator {
                 .keptIf(site -> site.meta().annotations().containsKey("example.com/cluster-is-gone"));
         // endregion
         return Operator.named("remote-site-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SITE))
                 .controller(Controller.of(SITE).manages(clusters).reconcile(RemoteSiteOperator::reconcile));
     }

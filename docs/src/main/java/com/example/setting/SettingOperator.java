@@ -5,7 +5,6 @@ import io.operatorlib.ActionContext;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -96,7 +95,6 @@ public final class SettingOperator {
     static Operator operator() {
         var labelled = Selection.of(V1Pod.class).withLabel("example.com/settings");
         return Operator.named("setting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SETTING))
                 .leaderElection(LeaderElection.lease("setting-operator"))
                 .options(ControllerOptions.of(SETTING).podClientMay("exec", "log"))

@@ -9,7 +9,6 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.Selection;
 import io.operatorlib.admission.AdmissionRequest;
@@ -79,7 +78,6 @@ public final class SidecarOperator {
     // region operator
     static Operator operator() {
         return Operator.named("sidecar-operator")
-                .defaults(Defaults.V0_6)
                 .leaderElection(LeaderElection.lease("sidecar-operator"))
                 .webhookServer(ConversionServer.behindService("sidecar-operator"))
                 .admission(WEBHOOK);

@@ -14,7 +14,6 @@ import io.operatorlib.ActionContext;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -190,7 +189,6 @@ public final class SiteOperator {
     // region operator
     static Operator operator(Dns dns) {
         return Operator.named("site-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SITE)
                         .printerColumn("Host", ".spec.host")
                         .printerColumn("Ready", ".status.conditions[?(@.type==\"Ready\")].status"))

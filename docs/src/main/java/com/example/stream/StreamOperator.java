@@ -2,7 +2,6 @@ package com.example.stream;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.PartialPodTemplate;
@@ -77,7 +76,6 @@ final class StreamOperator {
 
     static Operator operator(AdmissionWebhook<StreamSpec> webhook) {
         return Operator.named("stream-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(STREAM).spoke(CrdVersion.of(OLD)))
                 .controller(Controller.of(STREAM)
                         .reconcile(seen -> Plan.of(new StreamStatus(seen.spec().shards()))))

@@ -19,7 +19,6 @@ import io.kubernetes.client.openapi.models.V1VolumeMount;
 import io.operatorlib.ClaimMark;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
@@ -68,7 +67,6 @@ final class WikiOperator {
         var options = ControllerOptions.of(WIKI).plansMay(V1PersistentVolumeClaim.class, "patch");
         // endregion
         return Operator.named("wiki-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(WIKI))
                 .controller(controller)
                 .options(options);

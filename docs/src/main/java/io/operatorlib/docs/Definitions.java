@@ -1,6 +1,5 @@
 package io.operatorlib.docs;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.ConversionWebhook;
@@ -66,7 +65,6 @@ final class Definitions {
     // region a-policy
     static Operator registering() {
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_6)
                 .crd(DEFINITION)
                 .crdPolicy(CrdPolicy.APPLY);
     }
@@ -101,7 +99,6 @@ final class Definitions {
     // region migrate-under-check
     static Operator installedByHelm() {
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_6)
                 .crd(DEPRECATED.migratingStorage())
                 .crdPolicy(CrdPolicy.CHECK);
     }

@@ -4,7 +4,6 @@ package io.operatorlib.docs;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -34,7 +33,6 @@ public final class GreetingOperator {
 
     static Operator operator() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingOperator::reconcile));
     }

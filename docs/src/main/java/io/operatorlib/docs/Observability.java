@@ -5,7 +5,6 @@ import static io.operatorlib.docs.GreetingOperator.GREETING;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Measure;
 import io.operatorlib.Operator;
 import io.operatorlib.Resource;
@@ -27,7 +26,6 @@ final class Observability {
 
     static Operator measured() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(Controller.of(GREETING)
                         .owns(V1ConfigMap.class)

@@ -1,6 +1,5 @@
 package io.operatorlib.docs;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.conversion.Conversion;
@@ -40,7 +39,6 @@ final class OldVersion {
     static Operator adding() {
         var conversion = Conversion.hub(OLD).spoke(GreetingOperator.GREETING, OldVersion::fromHub, OldVersion::toHub);
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(OLD)
                         .revision(2)
                         .spoke(CrdVersion.of(GreetingOperator.GREETING).unserved()))
@@ -52,7 +50,6 @@ final class OldVersion {
     // region converting-operator
     static Operator converting() {
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GreetingOperator.GREETING).revision(3).spoke(CrdVersion.of(OLD)))
                 .webhookServer(
                         ConversionServer.behindService("greeting-operator").converting(CONVERSION));

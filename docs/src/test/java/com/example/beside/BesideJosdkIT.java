@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
@@ -114,7 +113,6 @@ class BesideJosdkIT {
             Json.object(file.json(), "spec").getAsJsonArray("versions").remove(0);
             Json.object(file.json(), "spec").remove("conversion");
             versions = Operator.named("shop-versions")
-                    .defaults(Defaults.V0_6)
                     .crd(Crd.fromManifest(file.json().toString(), ShopVersions.V2)
                             .revision(5))
                     .withoutHttpServer()

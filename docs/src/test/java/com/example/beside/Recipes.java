@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.kubernetes.client.openapi.models.V1PolicyRule;
 import io.operatorlib.ActionContext;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Installation;
 import io.operatorlib.Kind;
@@ -63,7 +62,6 @@ final class Recipes {
                 .addResourcesItem("pods/resize")
                 .verbs(List.of("get", "patch"));
         return Operator.named("worker-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(WORKER))
                 .installation(Installation.defaults().grant(read).grant(write))
                 .controller(Controller.of(WORKER)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.example.beside.Recipes.WorkerSpec;
 import com.example.beside.Recipes.WorkerStatus;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.crashtest.ShadedCrdCheck;
 import io.operatorlib.crd.Crd;
@@ -50,7 +49,6 @@ class RecipesTest {
             var cluster = SimCluster.running(
                     sim,
                     ports -> Operator.named("workers")
-                            .defaults(Defaults.V0_6)
                             .crd(Crd.hub(Recipes.WORKER))
                             .controller(Controller.of(Recipes.WORKER)
                                     .handles(

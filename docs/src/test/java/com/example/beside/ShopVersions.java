@@ -1,6 +1,5 @@
 package com.example.beside;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -32,7 +31,6 @@ final class ShopVersions {
     static RunningOperator serve(Crd crd, ConversionServer server, OperatorEnvironment environment)
             throws InterruptedException {
         RunningOperator running = Operator.named("shop-versions")
-                .defaults(Defaults.V0_6)
                 .crd(crd)
                 .webhookServer(server.converting(CONVERSION))
                 .leaderElection(LeaderElection.lease("shop-versions"))

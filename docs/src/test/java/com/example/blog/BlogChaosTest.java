@@ -27,7 +27,7 @@ class BlogChaosTest {
                         cluster -> cluster.get(V1Deployment.class, "news")
                                 .map(deployment -> deployment.getSpec().getReplicas())
                                 .equals(cluster.get(BlogOperator.BLOG, "news").map(blog -> blog.spec().replicas)));
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

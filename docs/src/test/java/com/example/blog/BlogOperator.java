@@ -8,7 +8,6 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -43,7 +42,6 @@ final class BlogOperator {
 
     static Operator operator() {
         return Operator.named("blog-operator")
-                .defaults(Defaults.V0_6)
                 .crd(CRD)
                 .controller(Controller.of(BLOG)
                         .owns(V1Deployment.class)

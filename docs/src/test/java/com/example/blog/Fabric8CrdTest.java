@@ -29,7 +29,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -189,7 +188,6 @@ class Fabric8CrdTest {
                      "template": {"spec": {"containers": [{"resources": {"limits": {"memory": "1024Mi"}}}]}}}""");
             var read = new AtomicReference<ForumSpec>();
             var operator = Operator.named("forums")
-                    .defaults(Defaults.V0_6)
                     .crd(crd)
                     .controller(Controller.of(FORUM).reconcile(seen -> {
                         read.set(seen.spec());

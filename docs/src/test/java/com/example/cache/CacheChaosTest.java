@@ -40,7 +40,7 @@ class CacheChaosTest {
                                         .build()
                                         .equals(cache.status()))
                                 .isPresent());
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

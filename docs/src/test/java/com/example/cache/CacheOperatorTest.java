@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1Deployment;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.testing.PlannedSteps;
 import java.util.List;
@@ -19,7 +18,6 @@ class CacheOperatorTest {
                 .storage(new CacheSpec.Storage.VolumeClaim("data"))
                 .build();
         var seen = Observed.of(CacheOperator.KIND, "default", "sessions", spec)
-                .defaults(Defaults.V0_6)
                 .owned(V1Deployment.class, List.of())
                 .build();
 

@@ -2,7 +2,6 @@ package com.example.cloud;
 
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -76,7 +75,6 @@ final class BackendOperator {
                 .interval(interval)
                 .listingDelay(listingDelay);
         return Operator.named("backend-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(BACKEND))
                 .controller(Controller.of(BACKEND).manages(aws).reconcile(BackendOperator::reconcile));
     }

@@ -33,7 +33,7 @@ class DatabaseChaosTest {
                         world -> world.cluster().get(DATABASE, "shop").isPresent()
                                 == world.catalogs().objects().containsKey("default_shop"));
         // endregion
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

@@ -5,7 +5,6 @@ import com.example.foreign.Beans.NoteSpec;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -43,7 +42,6 @@ final class NoteOperator {
 
     static Operator operator() {
         return Operator.named("note-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(NOTE))
                 .controller(Controller.of(NOTE).owns(V1ConfigMap.class).reconcile(NoteOperator::reconcile));
     }

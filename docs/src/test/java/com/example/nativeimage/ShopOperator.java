@@ -13,7 +13,6 @@ import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
@@ -136,7 +135,6 @@ final class ShopOperator {
                         old -> new ShopSpec(old.large() ? Tier.LARGE : Tier.SMALL, null, List.of(), null, null),
                         hub -> new OldSpec(hub.tier() == Tier.LARGE));
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SHOP).spoke(CrdVersion.of(OLD)))
                 .leaderElection(LeaderElection.lease("shop"))
                 .webhookServer(ConversionServer.behindService("shop-operator").converting(conversion))

@@ -44,7 +44,7 @@ class PortalChaosTest {
                 .invariant("the TLS Secret and one password", world -> world.made("secrets") <= 2)
                 .eventually("the Portal is as desired", PortalChaosTest::portalIsAsDesired);
         var lostService = Fault.deletion(World::cluster, "/api/v1/namespaces/default/services");
-        return Checks.V0_6.tests(scenario.fault(lostService), SAMPLE);
+        return Checks.tests(scenario.fault(lostService), SAMPLE);
     }
     // endregion
 
@@ -68,7 +68,7 @@ class PortalChaosTest {
                 .edit("delete", world -> world.cluster().delete(ACME))
                 .invariant("one import", world -> world.made("jobs.batch") <= 1)
                 .eventually("the tenant is as desired", PortalChaosTest::tenantIsAsDesired);
-        return Checks.V0_6.tests(scenario, SAMPLE);
+        return Checks.tests(scenario, SAMPLE);
     }
 
     private static boolean tenantIsAsDesired(World world) {

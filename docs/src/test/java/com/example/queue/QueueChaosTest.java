@@ -26,7 +26,7 @@ class QueueChaosTest {
                 .eventually(
                         "the token is stored",
                         cluster -> cluster.get(V1Secret.class, "orders-token").isPresent());
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

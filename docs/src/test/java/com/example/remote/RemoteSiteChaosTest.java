@@ -25,7 +25,7 @@ class RemoteSiteChaosTest {
                 .edit("another text", SITE, "shop", any -> new RemoteSiteSpec("east", "default", "bye", "web:2", 2))
                 .edit("no pods", SITE, "shop", spec -> new RemoteSiteSpec("east", "default", spec.text(), "web:2", 0))
                 .eventually("the other cluster has what the site declares", RemoteSiteChaosTest::isAsDeclared);
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 2)).every(5));
     }
 

@@ -3,7 +3,6 @@ package com.example.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -82,7 +81,6 @@ final class LongCommands {
 
     private Operator operator() {
         return Operator.named("workers")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(WORKER))
                 .leaderElection(LeaderElection.lease("workers").namespace("default"))
                 .controller(Controller.of(WORKER)

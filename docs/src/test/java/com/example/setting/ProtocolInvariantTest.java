@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.example.setting.SettingOperator.SettingSpec;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
@@ -64,7 +63,6 @@ class ProtocolInvariantTest {
                         .runOnce("put", "1", new SettingOperator.Put("color", 1)));
 
         assertThatThrownBy(() -> play(() -> Operator.named("blind")
-                        .defaults(Defaults.V0_6)
                         .crd(Crd.hub(SETTING))
                         .options(ControllerOptions.of(SETTING).podClientMay("exec"))
                         .controller(blind)))

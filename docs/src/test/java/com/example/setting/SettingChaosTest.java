@@ -22,7 +22,7 @@ class SettingChaosTest {
                 .given(SETTING, "color", new SettingSpec("store", "etcd", "red"))
                 .edit("another value", SETTING, "color", spec -> new SettingSpec("store", "etcd", "blue"))
                 .eventually("the values are stored", cluster -> cluster.isReady(SETTING, "color"));
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(5));
     }
 }

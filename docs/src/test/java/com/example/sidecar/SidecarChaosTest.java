@@ -21,7 +21,7 @@ class SidecarChaosTest {
                         cluster -> cluster.get("/api/v1/namespaces/default/pods/web")
                                 .filter(PodUser::hasSidecar)
                                 .isPresent());
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.example.RealServers;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
@@ -146,7 +145,6 @@ class SidecarOperatorIT {
 
     private static void checkSecondInjector(KubeApi api, PodUser user) throws Exception {
         RunningOperator running = Operator.named("z-mesh")
-                .defaults(Defaults.V0_6)
                 .withoutHttpServer()
                 .webhookServer(ConversionServer.at(RealServers.findWebhookUrl(), "mesh"))
                 .admission(Injectors.MESH)
@@ -163,7 +161,6 @@ class SidecarOperatorIT {
         var guarded = new GuardedConfigMaps(user);
         guarded.create();
         RunningOperator running = Operator.named("guard")
-                .defaults(Defaults.V0_6)
                 .withoutHttpServer()
                 .webhookServer(ConversionServer.at(RealServers.findWebhookUrl(), "guard"))
                 .admission(GuardedConfigMaps.WEBHOOK)

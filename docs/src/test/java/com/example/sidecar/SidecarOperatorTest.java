@@ -11,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
@@ -143,7 +142,6 @@ class SidecarOperatorTest {
         var scenario = ChaosScenario.ofOperator(
                         "injector",
                         () -> Operator.named("injector")
-                                .defaults(Defaults.V0_6)
                                 .webhookServer(ConversionServer.behindService("injector"))
                                 .admission(webhook))
                 .given(PodUser.SETTINGS)
@@ -152,8 +150,7 @@ class SidecarOperatorTest {
                         "the pod exists",
                         cluster -> cluster.get("/api/v1/namespaces/default/pods/web")
                                 .isPresent());
-        Checks.V0_6
-                .tests(scenario)
+        Checks.tests(scenario)
                 .filter(test -> test.getDisplayName().equals("repeatedEdits"))
                 .findFirst()
                 .orElseThrow()

@@ -10,7 +10,6 @@ import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
@@ -33,7 +32,6 @@ class BannerAgentTest {
 
     private static V1ConfigMap planned() {
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
-                .defaults(Defaults.V0_6)
                 .build();
         var plan = BannerExamples.configure(seen, Plan.of(new SiteStatus(0)));
         return (V1ConfigMap) ((Step.Apply) plan.steps().get(0)).object();
@@ -79,7 +77,6 @@ class BannerAgentTest {
     void theControllerAsksTheAgentsOfTheSite() throws Exception {
         var controller = BannerExamples.withAgents(Controller.of(SiteOperator.SITE), new Agents(BannerAgent.PORT));
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
-                .defaults(Defaults.V0_6)
                 .build();
         var banners = (Banners) controller.observations().get(0).source().observe(seen);
         assertThat(banners.states()).isEmpty();

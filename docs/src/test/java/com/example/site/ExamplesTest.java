@@ -10,7 +10,6 @@ import com.example.site.WatchExamples.SiteFiles;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -76,8 +75,7 @@ class ExamplesTest {
     }
 
     private static Observed.Builder<SiteSpec, SiteStatus> site() {
-        return Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
-                .defaults(Defaults.V0_6);
+        return Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1));
     }
 
     @Test
@@ -98,7 +96,6 @@ class ExamplesTest {
                     .reconcile(seen -> CustomResourceExamples.backedUp(
                             seen, CustomResourceExamples.monitored(seen, Plan.of(new SiteStatus(0)))));
             cluster.operator(ports -> Operator.named("site-operator")
-                    .defaults(Defaults.V0_6)
                     .crd(Crd.hub(SiteOperator.SITE))
                     .crd(Crd.hub(CustomResourceExamples.BACKUP))
                     .controller(controller)
@@ -140,7 +137,6 @@ class ExamplesTest {
                     .reconcile(seen -> Plan.<SiteStatus>withoutStatus()
                             .condition(Condition.ready(!seen.watched(type).isEmpty(), "Seen", "")));
             cluster.operator(ports -> Operator.named("site-operator")
-                    .defaults(Defaults.V0_6)
                     .crd(Crd.hub(SiteOperator.SITE))
                     .controller(controller)
                     .start(ports.environment()));

@@ -9,7 +9,6 @@ import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
@@ -46,7 +45,6 @@ class FinalizerExamplesTest {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("site-operator")
-                        .defaults(Defaults.V0_6)
                         .crd(Crd.hub(SITE))
                         .controller(release));
         for (String name : names) {

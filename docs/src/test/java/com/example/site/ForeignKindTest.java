@@ -1,7 +1,6 @@
 package com.example.site;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -41,7 +40,6 @@ class ForeignKindTest {
 
     private static Operator operator() {
         return Operator.named("domains")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(DOMAIN))
                 .controller(Controller.of(DOMAIN).owns(CERTIFICATE).reconcile(ForeignKindTest::reconcile));
     }
@@ -50,7 +48,6 @@ class ForeignKindTest {
     void aDomainIsSecuredByAStandInForCertManager(Chaos chaos) {
         // region foreign-test
         var certManager = Operator.named("cert-manager")
-                .defaults(Defaults.V0_6)
                 .controller(Controller.of(CERTIFICATE)
                         .reconcile(seen -> Plan.of(new CertificateStatus("2031-01-01T00:00:00Z"))));
         var scenario = ChaosScenario.ofOperator("domain", ForeignKindTest::operator)

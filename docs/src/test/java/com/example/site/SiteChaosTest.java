@@ -46,7 +46,7 @@ class SiteChaosTest {
                         """)
                 .patch("change the files", FILES, "{\"data\": {\"index.html\": \"Good morning\"}}")
                 .eventually("a host name is registered while its Site exists", World::isRegisteredWhileItExists);
-        return Checks.V0_6.tests(scenario);
+        return Checks.tests(scenario);
     }
 }
 // endregion

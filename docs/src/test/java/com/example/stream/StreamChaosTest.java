@@ -31,7 +31,7 @@ class StreamChaosTest {
                         cluster -> cluster.get(STREAM, "orders")
                                 .filter(stream -> new StreamStatus(stream.spec().shards()).equals(stream.status()))
                                 .isPresent());
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

@@ -24,7 +24,7 @@ class WikiChaosTest {
 
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
-        return Checks.V0_6.tests(scenario());
+        return Checks.tests(scenario());
     }
 }
 // endregion

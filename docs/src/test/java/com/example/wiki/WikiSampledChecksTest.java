@@ -19,7 +19,7 @@ class WikiSampledChecksTest {
 
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 // the claim stays smaller than its template, so the library keeps inspecting it
                 WikiChaosTest.scenario()
                         .edit("more storage", WIKI, "team", spec -> new WikiSpec(spec.image(), "2Gi", spec.metrics())),

@@ -36,7 +36,7 @@ class GreetingChaosTest {
                 .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
                 .edit("say hello", GREETING, "hello", spec -> new GreetingSpec("hello"))
                 .eventually("the page shows the text", GreetingChaosTest::showsTheText);
-        return Checks.V0_6.tests(scenario);
+        return Checks.tests(scenario);
     }
     // endregion
 
@@ -119,7 +119,7 @@ class GreetingChaosTest {
     @Slow
     @TestFactory
     Stream<DynamicTest> twoReplicasPassAllChecks() {
-        return Checks.V0_6.tests(
+        return Checks.tests(
                 twoReplicas(), Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.conversion.ConversionServer;
@@ -65,7 +64,6 @@ class GreetingOnLocalClusterIT {
                 .namespace("default")
                 .converting(CONVERSION);
         var running = Operator.named("greeting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING).spoke(CrdVersion.of(OLD)))
                 .controller(Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingOperator::reconcile))
                 .webhookServer(webhook)

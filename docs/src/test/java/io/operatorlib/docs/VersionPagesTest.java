@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
@@ -77,7 +76,7 @@ class VersionPagesTest {
     }
 
     private static Operator with(Crd crd) {
-        return Operator.named("operator").defaults(Defaults.V0_6).crd(crd);
+        return Operator.named("operator").crd(crd);
     }
 
     private void verify(Operator operator) {

@@ -2,7 +2,6 @@ package com.example.greeting;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -24,7 +23,6 @@ class Greetings {
             return Plan.of(new Status(text.length())).apply(page);
         });
         return Operator.named("greeting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(kind))
                 .controller(controller);
     }

@@ -4,7 +4,6 @@ import com.google.common.html.HtmlEscapers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -39,7 +38,6 @@ public final class ${kind}Operator {
 
     static Operator operator() {
         return Operator.named("${artifactId}")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND))
                 .controller(Controller.of(KIND).owns(V1ConfigMap.class).reconcile(${kind}Operator::reconcile));
     }

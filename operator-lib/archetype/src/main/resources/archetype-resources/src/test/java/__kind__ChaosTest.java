@@ -28,7 +28,7 @@ class ${kind}ChaosTest {
                 .edit("change it back", KIND, "hello", spec -> new ${kind}Spec("Hello", spec.page()))
                 .eventually("the resource is ready", cluster -> cluster.isReady(KIND, "hello"))
                 .eventually("the page has the title", ${kind}ChaosTest::hasTheTitle);
-        return Checks.V0_6.tests(scenario); // a test for each check: crashes, outages, deletions, neighbours and more
+        return Checks.tests(scenario); // a test for each check: crashes, outages, deletions, neighbours and more
     }
 
     private static boolean hasTheTitle(SimCluster cluster) {

@@ -464,6 +464,21 @@ public record Controller<S, T>(
     }
 
     /**
+     * Sets the function that plans for a deleted resource on which this controller has no finalizer, or no longer has one. Without this call,
+     * such a resource gets no plan. Use it to report the status while other finalizers keep the resource:
+     *
+     * <pre>{@code
+     * controller.whileDeleted(seen -> Plan.of(new SiteStatus(0)).condition(Condition.ready(false, "Deleting", "the site is being deleted")))
+     * }</pre>
+     *
+     * <p>The deletion does not wait for this function, so it may never be called. Work that must happen belongs into a {@link #cleanup}. The plan
+     * runs like that of a cleanup: it cannot prune, and it creates each object that it applies, so do not pass a reconciler that applies children.
+     */
+    public Controller<S, T> whileDeleted(Reconciler<S, T> function) {
+        return Carriers.attach(this, new io.operatorlib.internal.engine.declarations.Declarations.WhileDeleted<>(Objects.requireNonNull(function)));
+    }
+
+    /**
      * Keeps the Secrets that a {@linkplain #cleanup cleanup} reads, so that it also works while its namespace is being deleted. Each
      * Secret gets a finalizer, which goes with the last resource that names the Secret. The operator then watches and patches Secrets.
      *

@@ -36,8 +36,7 @@ public record Declarations<S, T>(
         String name,
         Reconciler<S, T> reconciler,
         List<DeclaredCleanup<S, T>> cleanups,
-        List<String> finalizers,
-        List<RegisteredHandler<S, T>> handlers,
+        Optional<Reconciler<S, T>> whileDeleted, List<String> finalizers, List<RegisteredHandler<S, T>> handlers,
         List<Selection<?, ?>> owned,
         List<Watch<S, T, ?, ?>> watches,
         List<SecretNeed<S, T>> secretNeeds,
@@ -52,6 +51,9 @@ public record Declarations<S, T>(
     /** A declaration for which {@link Controller} has no component. */
     public interface Attached<S, T> {}
 
+    /** See {@link Controller#whileDeleted}. */
+    public record WhileDeleted<S, T>(Reconciler<S, T> function) implements Attached<S, T> {}
+
     /** @throws IllegalArgumentException if the controller has no reconciler */
     public static <S, T> Declarations<S, T> of(Controller<S, T> controller) {
         return new Declarations<>(
@@ -61,7 +63,7 @@ public record Declarations<S, T>(
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "the controller of " + controller.kind() + " has no reconciler: add .reconcile(...)")),
                 DeclaredCleanup.sort(Carriers.findAttached(controller, DeclaredCleanup.class)),
-                controller.finalizers(),
+                Carriers.<S, T, WhileDeleted<S, T>>findAttached(controller, WhileDeleted.class).stream().map(WhileDeleted::function).findFirst(), controller.finalizers(),
                 Carriers.findHandlers(controller),
                 controller.owned(),
                 Carriers.findWatches(controller),
@@ -92,9 +94,7 @@ public record Declarations<S, T>(
                 kind,
                 name,
                 reconciler,
-                cleanups,
-                finalizers,
-                replaced,
+                cleanups, whileDeleted, finalizers, replaced,
                 owned,
                 watches,
                 secretNeeds,

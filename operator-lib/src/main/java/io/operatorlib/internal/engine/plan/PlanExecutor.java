@@ -109,7 +109,7 @@ public final class PlanExecutor<S, T> {
             ReconcileAttempt attempt, Snapshot<S, T> from, Set<String> keptKeys) {
         boolean deleting = from.meta().deleting();
         Optional<Reconciler<S, T>> function = deleting && runsAsStated(() -> true)
-                ? services.finalizers().findDue(from.meta()).map(DeclaredCleanup::function)
+                ? services.finalizers().findDue(from.meta()).map(DeclaredCleanup::function).or(services.controller()::whileDeleted)
                 : Optional.of(reconciler);
         if (function.isEmpty()) {
             return function;

@@ -98,22 +98,14 @@ public final class Installation {
     }
 
     /**
-     * Lists the admission webhooks in the manifest and the chart, so that the API server rejects their requests until a replica answers. The operator
-     * then sets only the address and the CA of each webhook. With {@link Defaults#V0_6} or later, this is the default.
-     */
-    public Installation withClosedAdmission() {
-        return new Installation(settings.withClosedAdmission(true));
-    }
-
-    /**
      * Leaves the webhook configurations of the manifest and the chart empty. The operator fills them in when it starts, and repairs them within 10
-     * seconds. <b>Until then, nothing is checked</b>: at each installation, and after a tool has replaced the configurations. Before
-     * {@link Defaults#V0_6}, this is the default.
+     * seconds. <b>Until then, nothing is checked</b>: at each installation, and after a tool has replaced the configurations.
+     * Without this call they list the webhooks, so the API server rejects their requests until a replica answers.
      *
      * <p>Call it if your manifest or chart contains a resource that a webhook must admit, or if a script creates one without waiting for the operator.
      */
     public Installation withOpenAdmission() {
-        return new Installation(settings.withClosedAdmission(false));
+        return new Installation(settings.withOpenAdmission(true));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.RemovedSettings;
 import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.DeletedCrds;
@@ -36,7 +37,6 @@ import java.util.stream.Stream;
  * <pre>{@code
  * public static void main(String[] args) {
  *     Operator.named("site-operator")
- *             .defaults(Defaults.V0_6)
  *             .crd(Crd.hub(SITE))
  *             .controller(Controller.of(SITE).owns(V1Deployment.class).reconcile(SiteOperator::reconcile))
  *             .run(args);
@@ -59,23 +59,13 @@ public final class Operator {
     /**
      * Begins an operator, to which you add CRDs and controllers. Keep the name in later releases: Kubernetes records
      * under this name which fields the operator has written.
+     *
+     * @throws IllegalStateException if the environment has a variable that this release no longer follows. The message says what to do
      */
     public static Operator named(String name) {
         Names.requirePrintable("an operator", name);
-        Rules.ofProcess(); // reports a typo before anything is written or printed
+        RemovedSettings.refuseVariable(); // before anything is written or printed
         return new Operator(ImmutableOperatorParts.of(name));
-    }
-
-    /**
-     * Selects the rules by which plans are carried out, so that an upgrade of the library cannot change them. In a new
-     * operator, pass the latest {@link Defaults}. Without this call you get {@link Defaults#V0_2}, which has no
-     * {@link Plan#applyAndWait}, for example, and the operator logs a warning when it starts.
-     *
-     * @throws IllegalArgumentException if a controller lacks something that these rules need. The message says what to add
-     */
-    public Operator defaults(Defaults defaults) {
-        DeclarationChecks.check(parts.controllers(), Rules.of(defaults));
-        return new Operator(parts.withDefaults(defaults));
     }
 
     /** Adds a CRD, which is registered at startup, before any controller starts. */
@@ -94,11 +84,11 @@ public final class Operator {
     /**
      * Adds a controller.
      *
-     * @throws IllegalArgumentException if it has no reconciler, or lacks something that the {@link #defaults} need
+     * @throws IllegalArgumentException if it has no reconciler, or its declarations are incomplete. The message says what to add
      */
     public Operator controller(Controller<?, ?> controller) {
         List<Controller<?, ?>> all = plus(parts.addedControllers(), controller);
-        DeclarationChecks.check(Declarations.ofAll(all), parts.rules());
+        DeclarationChecks.check(Declarations.ofAll(all), Rules.ofProcess());
         return new Operator(parts.withAddedControllers(all));
     }
 
@@ -205,16 +195,6 @@ public final class Operator {
     }
 
     /**
-     * Serves a conversion webhook.
-     *
-     * @deprecated use {@link #webhookServer}
-     */
-    @Deprecated(since = "0.2.0")
-    public Operator conversionWebhook(ConversionServer by) {
-        return webhookServer(by);
-    }
-
-    /**
      * Sets the address and the certificates of the one server that admission webhooks and conversions share. It runs when the
      * operator is {@link #run} or {@link #serve served}. If it converts, the CRDs refer to it, and the operator is ready only after
      * the API server has had an object converted.
@@ -245,36 +225,6 @@ public final class Operator {
     /** What {@link #installation(Installation)} has set, or the defaults. */
     public Installation installation() {
         return parts.installation();
-    }
-
-    /**
-     * Sets what to do about the CRDs at startup.
-     *
-     * @deprecated use {@link #crdPolicy(CrdPolicy)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Operator crds(CrdPolicy other) {
-        return crdPolicy(other);
-    }
-
-    /**
-     * Sets the port of {@code /healthz}, {@code /readyz} and {@code /metrics}.
-     *
-     * @deprecated use {@link #httpPort(int)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Operator http(int otherPort) {
-        return httpPort(otherPort);
-    }
-
-    /**
-     * Serves a conversion webhook.
-     *
-     * @deprecated use {@link #webhookServer}
-     */
-    @Deprecated(since = "0.1.0")
-    public Operator conversions(ConversionServer by) {
-        return webhookServer(by);
     }
 
     /**
@@ -316,32 +266,9 @@ public final class Operator {
      * <p>The roles with the operator's name have the permissions that the operator always needs. The roles
      * {@code <name>-plans} let plans write the kinds that the controllers own. The permissions for the Lease and the
      * webhook server are in a Role of their namespace, by default {@code POD_NAMESPACE}.
-     *
-     * <p>Some rules are marked as optional, and {@link #installManifest} leaves them out. They repeat the permissions
-     * for the Lease and the webhook server in the watched namespaces, and allow writes of watched kinds.
      */
     public String rbacManifests() {
         return parts.rbacManifests();
-    }
-
-    /**
-     * The RBAC manifests of this operator.
-     *
-     * @deprecated use {@link #rbacManifests()}
-     */
-    @Deprecated(since = "0.1.0")
-    public String roles() {
-        return rbacManifests();
-    }
-
-    /**
-     * The manifests of this operator's CRDs.
-     *
-     * @deprecated use {@link #crdManifests()}
-     */
-    @Deprecated(since = "0.1.0")
-    public String definitions() {
-        return crdManifests();
     }
 
     /**
@@ -395,16 +322,6 @@ public final class Operator {
     }
 
     /**
-     * Starts the operator in threads of its own, and returns at once.
-     *
-     * @deprecated use {@link #start(OperatorEnvironment)}
-     */
-    @Deprecated(since = "0.1.0")
-    public RunningOperator start(Ports ports) {
-        return start(ports.environment());
-    }
-
-    /**
      * Reports what this operator would do now if it were started, and changes nothing: a diff of each object that it
      * would write, as the API server would store it, and the external actions that it would run. The CRDs must be
      * installed.
@@ -416,16 +333,6 @@ public final class Operator {
     }
 
     /**
-     * Reports what this operator would do now if it were started.
-     *
-     * @deprecated use {@link #dryRun(OperatorEnvironment, Duration)}
-     */
-    @Deprecated(since = "0.1.0")
-    public String dryRun(Ports ports, Duration atMost) throws InterruptedException {
-        return dryRun(ports.environment(), atMost);
-    }
-
-    /**
      * Runs the operator as the program of this process, on the cluster that {@link KubeApis#fromEnvironment} finds. It
      * returns when the process is terminated or this thread is interrupted, after running reconciles had time to end.
      *
@@ -433,8 +340,7 @@ public final class Operator {
      * all addresses if that is not set. Outside a pod it takes any free port if its port is in use.
      *
      * <p>With an argument it prints something and returns: with {@code crds} its {@link #crdManifests}, with
-     * {@code rbac} its {@link #rbacManifests}, with {@code dry-run} what it would do on that cluster now. The older
-     * arguments {@code definitions} and {@code roles} print the same as {@code crds} and {@code rbac}.
+     * {@code rbac} its {@link #rbacManifests}, with {@code dry-run} what it would do on that cluster now.
      *
      * <p>With {@code manifest} and options it prints its {@link #installManifest}, or writes it to {@code --output FILE}.
      * With {@code chart FOLDER} it writes a Helm chart of the same objects, for which {@code --image}, {@code --watch},
@@ -443,7 +349,7 @@ public final class Operator {
      * @param arguments the program's arguments
      * @throws IllegalArgumentException if there are other arguments
      * @throws IllegalStateException if no cluster is found, or if the conversion webhook is behind a Service and this
-     *     process does not run in a pod. With {@link Defaults#V0_4}, also after a dry run that is incomplete
+     *     process does not run in a pod. Also after a dry run that is incomplete
      */
     public void run(String... arguments) {
         if (Usage.isAskedFor(List.of(arguments))) {
@@ -461,8 +367,8 @@ public final class Operator {
     private void runWithoutOptions(String... arguments) {
         switch (String.join(" ", arguments)) {
             case "" -> OperatorProcess.run(name(), this::serve);
-            case "crds", "definitions" -> OperatorProcess.print(crdManifests());
-            case "rbac", "roles" -> OperatorProcess.print(rbacManifests());
+            case "crds" -> OperatorProcess.print(crdManifests());
+            case "rbac" -> OperatorProcess.print(rbacManifests());
             case "dry-run" -> printDryRun();
             default ->
                 throw new IllegalArgumentException(name() + " does not know " + List.of(arguments)

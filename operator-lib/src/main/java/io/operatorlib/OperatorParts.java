@@ -27,7 +27,6 @@ import io.operatorlib.internal.install.OperatorDefinition;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
-import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
@@ -57,32 +56,24 @@ abstract class OperatorParts {
     @Value.Parameter
     abstract String name();
 
-    /** Empty if the program has not called {@link Operator#defaults}. */
-    abstract Optional<Defaults> defaults();
-
     Rules rules() {
-        return Rules.of(defaults().orElse(Rules.UNSELECTED));
+        return Rules.ofProcess();
     }
 
     abstract List<Crd> addedCrds();
 
-    /** The CRDs with what the {@link #rules}, the controllers and the conversions add to them. */
+    /** The CRDs with what the controllers and the conversions add to them. */
     List<Crd> crds() {
         return addedCrds().stream()
-                .map(crd -> rules().numbersCrds() ? crd.withDefaultRevision() : crd)
                 .map(crd -> crd.versions().size() == 1 ? crd : addUse(crd))
                 .toList();
     }
 
     private Crd addUse(Crd crd) {
-        KindRef hub = KindRef.of(crd.kind());
-        boolean applies = policy() == CrdPolicy.APPLY;
-        boolean drops = rules().dropsComputedStatus(!applies && crd.migratesStorage(policy())) && computesStatus(hub);
         return new CrdInternals(crd)
                 .withUse(
-                        drops,
-                        findCheckedNamespaces(hub),
-                        findConversionTo(crd.kind()).filter(any -> applies));
+                        computesStatus(KindRef.of(crd.kind())),
+                        findConversionTo(crd.kind()).filter(any -> policy() == CrdPolicy.APPLY));
     }
 
     /** A plain status, and that of an imperative reconciler, may hold values that exist nowhere else. */
@@ -95,18 +86,6 @@ abstract class OperatorParts {
                 && options().stream()
                         .noneMatch(each ->
                                 each.kind().equals(kind) && each.flags().contains(EngineSettings.Flag.PLAIN_STATUS));
-    }
-
-    /** Where a resource that does not convert stops a promotion. With {@link #namespaceLabels}, a controller still lists all namespaces. */
-    private List<String> findCheckedNamespaces(KindRef hub) {
-        List<String> all = List.of("");
-        if (rules().checksUnwatchedResources()) {
-            return all;
-        }
-        if (controllers().stream().noneMatch(each -> KindRef.of(each.kind()).equals(hub))) {
-            return List.of();
-        }
-        return hub.namespaced() && !namespaces().isEmpty() ? namespaces() : all;
     }
 
     private Optional<UnaryOperator<String>> findConversionTo(Kind<?, ?> hub) {
@@ -206,8 +185,7 @@ abstract class OperatorParts {
                 crds(),
                 policy(),
                 watched -> placed.withNamespaces(watched).permissions(),
-                installation().settings(),
-                rules());
+                installation().settings());
     }
 
     private List<Declarations<?, ?>> finalizing() {
@@ -222,7 +200,7 @@ abstract class OperatorParts {
                 || conversion().filter(server -> server.namespace().isEmpty()).isPresent();
         String note = "# The operator is taken to run in the namespace " + PodEnvironment.namespace()
                 + ". For another one, set POD_NAMESPACE and print the roles again.\n";
-        return (assumed ? note : "") + new RbacManifests(permissions(), name(), namespaces(), rules()).yaml();
+        return (assumed ? note : "") + new RbacManifests(permissions(), name(), namespaces()).yaml();
     }
 
     private Optional<ConversionServer> placedServer() {
@@ -259,7 +237,7 @@ abstract class OperatorParts {
         }
         placedServer().ifPresent(permissions::serving);
         placedServer()
-                .filter(server -> rules().drainsWebhooks() && UnreadyAddresses.areNeededBy(server))
+                .filter(UnreadyAddresses::areNeededBy)
                 .ifPresent(permissions::publishingUnreadyAddresses);
         if (!namespaces().isEmpty()) {
             permissions.outsideOfWatchedNamespaces(crds(), policy(), controllers());
@@ -299,7 +277,6 @@ abstract class OperatorParts {
                         namespaces(),
                         skipsForbidden(),
                         conversion().map(PodEnvironment::fill),
-                        rules().drainsWebhooks(),
                         admissionRules(),
                         crds(),
                         new CleanupAccess.Settings(
@@ -320,14 +297,13 @@ abstract class OperatorParts {
             @Nullable LeaderElection by,
             OperatorEnvironment environment,
             CrdRegistration.Preparation preparation) {
-        warnOfRules();
         metrics().forEach(binder -> binder.bindTo(environment.meterRegistry()));
         var deleted = new DeletedCrds();
         Supplier<Engine> engines = () -> new Engine(
                 name(),
                 Training.skipActionsIfTraining(controllers()),
                 settings,
-                registration(preparation, rules().remembersRegisteredCrds() ? deleted : new DeletedCrds()),
+                registration(preparation, deleted),
                 environment);
         if (by == null) {
             return engines.get().lead(Leadership.uncontested()).start();
@@ -336,22 +312,6 @@ abstract class OperatorParts {
         LeaderElection own = shard == null ? by : shard.election();
         return new ElectedEngine(
                 leaseDuration().map(own::leaseDuration).orElse(own), settings.scope(), engines, environment);
-    }
-
-    private void warnOfRules() {
-        var log = Loggers.get(Operator.class);
-        if (defaults().isEmpty()) {
-            log.warn(
-                    "no Defaults are selected, so the rules of release 0.2 apply operator={} advice=\"add .defaults(Defaults.{}) after"
-                            + " Operator.named(...), or set operatorlib.defaults={} in Spring Boot. If the operator is in use already, read the manual's"
-                            + " upgrade page first, or select {} to keep its rules\"",
-                    name(),
-                    Rules.LATEST,
-                    Rules.LATEST,
-                    Rules.UNSELECTED);
-        }
-        rules().findOverride()
-                .ifPresent(problem -> log.warn("the rules are overridden operator={} problem=\"{}\"", name(), problem));
     }
 
     CrdRegistration registration(CrdRegistration.Preparation preparation, DeletedCrds deleted) {

@@ -116,36 +116,6 @@ public record Selection<K extends KubernetesObject, V>(
         return new Selection<>(type, otherSeenAs, smaller, labels, fields);
     }
 
-    /**
-     * Selects only objects that have this label.
-     *
-     * @deprecated use {@link #withLabel(String, String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Selection<K, V> labelled(String name, String value) {
-        return withLabel(name, value);
-    }
-
-    /**
-     * Selects only objects with this value in a field.
-     *
-     * @deprecated use {@link #withField(String, String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Selection<K, V> where(String path, String value) {
-        return withField(path, value);
-    }
-
-    /**
-     * Transforms each object before it is cached.
-     *
-     * @deprecated use {@link #transform(Class, Function)}
-     */
-    @Deprecated(since = "0.1.0")
-    public <W> Selection<K, W> as(Class<W> otherSeenAs, Function<K, W> otherProjection) {
-        return transform(otherSeenAs, otherProjection);
-    }
-
     private static SortedMap<String, String> with(SortedMap<String, String> map, String name, String value) {
         var more = new TreeMap<>(map);
         more.put(name, value);

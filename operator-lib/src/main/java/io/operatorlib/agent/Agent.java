@@ -7,17 +7,13 @@ import java.util.Optional;
  * It works by itself, also while the operator is away, and reports its state. {@link Agents#run} runs it.
  *
  * <p>{@link #run} has its own thread. The other methods are called by any thread at any time, and return soon.
- *
- * <p>Implement {@link #stop} and {@link #alive}. They have bodies only for agents that implement their former names.
  */
 public interface Agent {
     /** Works until {@link #stop} is called. */
     void run() throws InterruptedException;
 
     /** Makes {@link #run} return after an orderly shutdown. */
-    default void stop() {
-        end();
-    }
+    void stop();
 
     /**
      * The agent's state, a record; empty if it is not known yet.
@@ -30,27 +26,5 @@ public interface Agent {
     boolean ready();
 
     /** Tells whether the agent works; false makes the kubelet restart the container: the liveness probe. */
-    default boolean alive() {
-        return live();
-    }
-
-    /**
-     * Makes {@link #run} return.
-     *
-     * @deprecated implement and call {@link #stop}
-     */
-    @Deprecated(since = "0.1.0")
-    default void end() {
-        stop();
-    }
-
-    /**
-     * Tells whether the agent works.
-     *
-     * @deprecated implement and call {@link #alive}
-     */
-    @Deprecated(since = "0.1.0")
-    default boolean live() {
-        return alive();
-    }
+    boolean alive();
 }

@@ -10,7 +10,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -74,8 +73,7 @@ public final class Agents {
      * @param name the agent's name, by which the operator queries it
      * @param address the address to listen on
      * @param token shared with the operator, for example a {@link io.operatorlib.GeneratedSecret#password(String)}; the probes need none
-     * @throws IllegalArgumentException if the agent does not implement {@link Agent#stop} or {@link Agent#alive}, or the token
-     *     has fewer than 16 characters
+     * @throws IllegalArgumentException if the token has fewer than 16 characters
      */
     public static void run(Agent agent, String name, InetSocketAddress address, Scheduler scheduler, String token)
             throws InterruptedException {
@@ -92,8 +90,6 @@ public final class Agents {
     private static void serve(
             Agent agent, String name, InetSocketAddress address, Scheduler scheduler, @Nullable AgentToken token)
             throws InterruptedException {
-        check(agent, "stop", "end");
-        check(agent, "alive", "live");
         var server = AgentServer.start(agent, name, address, token);
         try (var termination = Termination.watch(SHUTDOWN_LIMIT)) {
             scheduler.fork("termination", () -> {
@@ -107,18 +103,6 @@ public final class Agents {
             agent.run();
         } finally {
             server.close();
-        }
-    }
-
-    // The default methods for the two names call each other, so the agent must override one of them.
-    private static void check(Agent agent, String name, String former) {
-        boolean implemented = Stream.of(agent.getClass().getMethods())
-                .filter(method -> method.getParameterCount() == 0)
-                .filter(method ->
-                        method.getName().equals(name) || method.getName().equals(former))
-                .anyMatch(method -> method.getDeclaringClass() != Agent.class);
-        if (!implemented) {
-            throw new IllegalArgumentException(agent.getClass().getName() + " does not implement " + name + "()");
         }
     }
 }

@@ -105,17 +105,6 @@ public final class Conversion<S, T> {
         return with(kind, Spoke.tree(toHub), Spoke.tree(fromHub));
     }
 
-    /**
-     * Adds a version with untyped functions.
-     *
-     * @deprecated use {@link #untypedSpoke}
-     */
-    @Deprecated(since = "0.1.0")
-    public Conversion<S, T> spokeOfTrees(
-            Kind<?, ?> kind, UnaryOperator<Map<String, Object>> toHub, UnaryOperator<Map<String, Object>> fromHub) {
-        return untypedSpoke(kind, toHub, fromHub);
-    }
-
     private UnaryOperator<JsonObject> adapt(
             String member, Kind<?, ?> source, Type from, Type to, Function<?, ?> function) {
         SchemaNode argument = crd.isGenerated()

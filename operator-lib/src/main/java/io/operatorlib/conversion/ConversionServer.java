@@ -20,8 +20,8 @@ import java.util.Optional;
  * CRDs, and renew everything in time. The operator is ready when the API server has had an object converted.
  *
  * @param service the Service in front of the replicas, in their namespace; empty if there is a URL. An operator is not
- *     ready before its first conversion, so the Service must publish addresses that are not ready. With {@link
- *     io.operatorlib.Defaults#V0_6}, the operator sets that itself for as long as it is needed
+ *     ready before its first conversion, so the Service must publish addresses that are not ready. The
+ *     operator sets that itself for as long as it is needed
  * @param url where the API server reaches the webhook of an operator outside the cluster; empty if there is a Service
  * @param namespace the namespace of the Service and the Secret; empty for that of the pod
  * @param port the port that the webhook listens on, to which port 443 of the Service leads
@@ -154,15 +154,5 @@ public record ConversionServer(
         return draft().withAuthorityValidity(authority)
                 .withServingValidity(serving)
                 .build();
-    }
-
-    /**
-     * Sets the namespace of the Service and the Secret.
-     *
-     * @deprecated use {@link #namespace(String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public ConversionServer in(String otherNamespace) {
-        return namespace(otherNamespace);
     }
 }

@@ -53,9 +53,6 @@ public final class Crd {
     /** The manifest, once it has been derived from the types: that takes some milliseconds. */
     private volatile @Nullable JsonObject tree;
 
-    /** The result of {@link #withDefaultRevision}, which is kept with its manifest: a simulation starts an operator thousands of times. */
-    private volatile @Nullable Crd firstRevision;
-
     private Crd(CrdVersion hub, ImmutableCrdSettings settings) {
         this.hub = hub;
         this.settings = settings;
@@ -79,7 +76,7 @@ public final class Crd {
             throw new IllegalArgumentException("the group of a custom resource must contain a dot: " + kind);
         }
         version.tree(true); // reports a type without a schema at the line that declares the CRD
-        return new Crd(version, ImmutableCrdSettings.of());
+        return new Crd(version, ImmutableCrdSettings.of().withRevision(1));
     }
 
     /**
@@ -194,8 +191,8 @@ public final class Crd {
     }
 
     /**
-     * Sets the revision of the schema, which starts at 1 and rises with each change. {@code CrdRevisions} of the test kit
-     * checks that. A revision makes rollbacks safe:
+     * Sets the revision of the schema, which rises with each change. {@code CrdRevisions} of the test kit checks that. Without this
+     * call, a generated CRD has the revision 1, and one from a manifest has that of its file, if any. A revision makes rollbacks safe:
      *
      * <ul>
      *   <li>The operator leaves a CRD of a higher revision as it is. Between equal ones, {@link #release(String)} decides.
@@ -208,20 +205,6 @@ public final class Crd {
      */
     public Crd revision(int number) {
         return with(settings.withRevision(checkRevision(number)));
-    }
-
-    /**
-     * This CRD with the revision 1, if it is generated and has none.
-     *
-     * @hidden
-     */
-    public Crd withDefaultRevision() {
-        Crd known = firstRevision;
-        if (known == null) {
-            known = isGenerated() && settings.revision() == SchemaRevision.NONE ? revision(1) : this;
-            firstRevision = known;
-        }
-        return known;
     }
 
     private static int checkRevision(int number) {
@@ -322,16 +305,6 @@ public final class Crd {
     }
 
     /**
-     * Replaces an existing CRD of the same name that has no schema.
-     *
-     * @deprecated use {@link #adoptExisting()}
-     */
-    @Deprecated(since = "0.1.0")
-    public Crd takingOver() {
-        return adoptExisting();
-    }
-
-    /**
      * Gives a resource the status {@code observedGeneration: 0} until the operator reports one. Flux and
      * {@code helm install --wait} of Helm 4 take a resource without a status for ready; with this default they wait for the
      * operator. Reconcilers see no status until then. It applies to the stored version.
@@ -370,26 +343,6 @@ public final class Crd {
     }
 
     /**
-     * Adds a column to {@code kubectl get}.
-     *
-     * @deprecated use {@link #printerColumn(String, String, String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Crd column(String name, String jsonPath, String type) {
-        return printerColumn(name, jsonPath, type);
-    }
-
-    /**
-     * Adds a column of type {@code string} to {@code kubectl get}.
-     *
-     * @deprecated use {@link #printerColumn(String, String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Crd column(String name, String jsonPath) {
-        return printerColumn(name, jsonPath);
-    }
-
-    /**
      * Turns on the scale subresource, which {@code kubectl scale} and autoscalers use.
      *
      * @param specPath the field with the desired number, for example {@code .spec.size}
@@ -421,16 +374,6 @@ public final class Crd {
     /** Sets the fields that field selectors can use; see {@link CrdVersion#selectableFields}. */
     public Crd selectableFields(String... jsonPaths) {
         return with(hub.selectableFields(jsonPaths));
-    }
-
-    /**
-     * Sets the fields that field selectors can use.
-     *
-     * @deprecated use {@link #selectableFields}
-     */
-    @Deprecated(since = "0.1.0")
-    public Crd selectable(String... jsonPaths) {
-        return selectableFields(jsonPaths);
     }
 
     /** The kind at the version that is stored. */
@@ -476,10 +419,8 @@ public final class Crd {
     }
 
     /** This CRD with what only its operator knows. The manifest is the same. */
-    Crd withUse(boolean computedStatus, List<String> checkedNamespaces, Optional<UnaryOperator<String>> toHub) {
-        Crd used = with(settings.withComputedStatus(computedStatus)
-                .withCheckedNamespaces(checkedNamespaces)
-                .withToHub(toHub));
+    Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
+        Crd used = with(settings.withComputedStatus(computedStatus).withOperated(true).withToHub(toHub));
         used.tree = sharedTree();
         return used;
     }

@@ -29,8 +29,8 @@ public record CrdInternals(Crd crd) {
     }
 
     /** The CRD with what only its operator knows: see {@link CrdSettings}. */
-    public Crd withUse(boolean computedStatus, List<String> checkedNamespaces, Optional<UnaryOperator<String>> toHub) {
-        return crd.withUse(computedStatus, checkedNamespaces, toHub);
+    public Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
+        return crd.withUse(computedStatus, toHub);
     }
 
     public boolean hasComputedStatus() {
@@ -49,7 +49,6 @@ public record CrdInternals(Crd crd) {
 
     /** Tells whether the operator converts resources before it changes the storage version. */
     public boolean checksPromotion() {
-        return crd.settings().toHub().isPresent()
-                && !crd.settings().checkedNamespaces().isEmpty();
+        return crd.settings().toHub().isPresent();
     }
 }

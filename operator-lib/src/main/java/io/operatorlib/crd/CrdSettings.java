@@ -27,10 +27,13 @@ abstract class CrdSettings {
     /** The operator's own conversion of an object in JSON to the hub; empty unless the operator applies the CRD. */
     abstract Optional<UnaryOperator<String>> toHub();
 
-    /** The namespaces that the {@link PromotionCheck} reads; one empty name for all. A CRD without an operator has none. */
-    abstract List<String> checkedNamespaces();
+    /** Whether an operator has this CRD. Only then does the {@link PromotionCheck} read its resources. */
+    @Value.Default
+    boolean operated() {
+        return false;
+    }
 
-    /** Whether a controller of the operator computes the whole status anew, and its rules let a hub drop fields of such a status. */
+    /** Whether a controller of the operator computes the whole status anew, so that a hub may drop fields of it. */
     @Value.Default
     boolean computedStatus() {
         return false;

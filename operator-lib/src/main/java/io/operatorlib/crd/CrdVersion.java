@@ -56,16 +56,6 @@ public final class CrdVersion {
     }
 
     /**
-     * Adds a column to {@code kubectl get}.
-     *
-     * @deprecated use {@link #printerColumn}
-     */
-    @Deprecated(since = "0.1.0")
-    public CrdVersion column(String name, String jsonPath, String type) {
-        return printerColumn(name, jsonPath, type);
-    }
-
-    /**
      * Turns on the scale subresource.
      *
      * @param selectorPath the status field with the label selector, as a string; empty for none
@@ -92,16 +82,6 @@ public final class CrdVersion {
      */
     public CrdVersion selectableFields(String... jsonPaths) {
         return with(settings.withSelectable(List.of(jsonPaths)));
-    }
-
-    /**
-     * Sets the fields that field selectors can use.
-     *
-     * @deprecated use {@link #selectableFields}
-     */
-    @Deprecated(since = "0.1.0")
-    public CrdVersion selectable(String... jsonPaths) {
-        return selectableFields(jsonPaths);
     }
 
     /** Keeps fields of the spec and the status that the types do not name, for the clients of an old version. */

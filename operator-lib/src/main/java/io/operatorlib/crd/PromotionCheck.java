@@ -21,7 +21,7 @@ import org.slf4j.Logger;
  * <p><b>Flow.</b> The new hub is usually not served yet, so the operator's own conversion is called directly. The webhook of another
  * program is asked through the API server, if the installed CRD has that webhook and serves the version.
  *
- * <p><b>Limits.</b> Only the {@link CrdSettings#checkedNamespaces} are read, and nothing is checked if the operator may not list them all.
+ * <p><b>Limits.</b> Nothing is checked if the operator may not list the resources of all namespaces.
  * A resource that is written during the check may be missed.
  */
 record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
@@ -33,7 +33,7 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
     /** @throws CrdException if a resource cannot be read in the new hub */
     void run() {
         String hub = crd.kind().version();
-        if (live.storage().equals(hub)) {
+        if (!crd.settings().operated() || live.storage().equals(hub)) {
             return;
         }
         try {
@@ -96,8 +96,6 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
     }
 
     private void list(String version, Consumer<JsonObject> each) {
-        for (String namespace : crd.settings().checkedNamespaces()) {
-            new ResourcePages(client, crd, version, namespace).forEach(each);
-        }
+        new ResourcePages(client, crd, version).forEach(each);
     }
 }

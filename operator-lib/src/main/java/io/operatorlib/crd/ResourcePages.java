@@ -10,13 +10,11 @@ import io.operatorlib.spi.ApiRequest;
 import java.util.function.Consumer;
 
 /**
- * Lists the resources of a CRD in one of its versions, page by page.
+ * Lists the resources of a CRD in one of its versions and in all namespaces, page by page.
  *
  * <p><b>Limits.</b> The pages are no snapshot. If a token has expired, the list goes on at a later moment, or begins again.
- *
- * @param namespace empty for all
  */
-record ResourcePages(KubeClient client, Crd crd, String version, String namespace) {
+record ResourcePages(KubeClient client, Crd crd, String version) {
     /** A webhook may get a whole page in one request, and a migration repeats at most one page after a crash. */
     private static final int SIZE = 100;
 
@@ -45,7 +43,7 @@ record ResourcePages(KubeClient client, Crd crd, String version, String namespac
         Kind<?, ?> hub = crd.kind();
         var kind = new KindRef(hub.group(), version, hub.kind(), hub.plural(), hub.namespaced());
         var first =
-                ApiRequest.of(ApiRequest.Method.GET, kind.collection(namespace)).with("limit", String.valueOf(SIZE));
+                ApiRequest.of(ApiRequest.Method.GET, kind.collection("")).with("limit", String.valueOf(SIZE));
         return client.send(token.isEmpty() ? first : first.with("continue", token));
     }
 }

@@ -178,7 +178,7 @@ public final class StorageMigration {
             throws InterruptedException {
         var key = new ResourceKey("", crd.name());
         // Objects that are created meanwhile have the new version, so the pages need not be of one moment.
-        var pages = new ResourcePages(client, crd, crd.kind().version(), "");
+        var pages = new ResourcePages(client, crd, crd.kind().version());
         var progress = from;
         while (progress.isValidFor(recordProgress(key, progress.text()))) {
             String token = progress.next();

@@ -55,7 +55,6 @@ public final class ServedOperator implements RunningOperator {
      * @param namespaces the namespaces that the operator watches; none means all
      * @param skipsForbidden whether the operator is ready without its permissions in these namespaces
      * @param conversion the webhook server, if there is one
-     * @param drainsWebhooks see {@link io.operatorlib.internal.compat.Rules#drainsWebhooks}
      * @param admission the admission webhooks on that server
      * @param crds the CRDs of the operator
      * @param cleanup what has to be cleaned up when a watched namespace is deleted
@@ -67,7 +66,6 @@ public final class ServedOperator implements RunningOperator {
             List<String> namespaces,
             boolean skipsForbidden,
             Optional<ConversionServer> conversion,
-            boolean drainsWebhooks,
             AdmissionRules admission,
             List<Crd> crds,
             CleanupAccess.Settings cleanup) {}
@@ -111,7 +109,7 @@ public final class ServedOperator implements RunningOperator {
                         threads,
                         settings.crds(),
                         answers -> WebhookServer.start(
-                                new InetSocketAddress(host, conversion.port()), answers, settings.drainsWebhooks())));
+                                new InetSocketAddress(host, conversion.port()), answers, true)));
         var access = new AccessCheck(
                 kube, scheduler, settings.permissions(), settings.namespaces(), settings.skipsForbidden());
         var served = new ServedOperator(
@@ -123,7 +121,7 @@ public final class ServedOperator implements RunningOperator {
                 CleanupAccess.start(kube, threads, settings.cleanup()),
                 webhook);
         served.publishing = settings.conversion()
-                .filter(server -> settings.drainsWebhooks() && UnreadyAddresses.areNeededBy(server))
+                .filter(UnreadyAddresses::areNeededBy)
                 .map(server -> new UnreadyAddresses(kube, threads, server, served::ready).start());
         if (settings.http()) {
             try {

@@ -1,7 +1,6 @@
 package io.operatorlib.leader;
 
 import io.operatorlib.OperatorEnvironment;
-import io.operatorlib.Ports;
 import io.operatorlib.internal.leader.LeaseLoop;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -47,26 +46,6 @@ public final class Elector {
     }
 
     /**
-     * Starts to compete for the Lease.
-     *
-     * @deprecated use {@link #start(LeaderElection, OperatorEnvironment, LeaderTask)}
-     */
-    @Deprecated(since = "0.1.0")
-    public static Elector start(LeaderElection election, Ports ports, LedWork work) {
-        return start(election, ports.environment(), work);
-    }
-
-    /**
-     * Starts to compete for the Lease.
-     *
-     * @deprecated use {@link #start(LeaderElection, OperatorEnvironment, LeaderTask, BooleanSupplier)}
-     */
-    @Deprecated(since = "0.1.0")
-    public static Elector start(LeaderElection election, Ports ports, LedWork work, BooleanSupplier fit) {
-        return start(election, ports.environment(), work, fit);
-    }
-
-    /**
      * Stops competing. The task is interrupted and gets the given time to end, while the Lease is still renewed; then the
      * Lease is released. If the task does not end in that time, its fence refuses all writes and the Lease expires.
      *
@@ -79,16 +58,6 @@ public final class Elector {
     /** Checks at once whether this process is still eligible; otherwise that happens whenever it reads the Lease. */
     public void recheckEligibility() {
         loop.reconsider();
-    }
-
-    /**
-     * Checks at once whether this process is still eligible.
-     *
-     * @deprecated use {@link #recheckEligibility()}
-     */
-    @Deprecated(since = "0.1.0")
-    public void reconsider() {
-        recheckEligibility();
     }
 
     /**

@@ -91,46 +91,6 @@ public record LeaderElection(
     }
 
     /**
-     * Sets the Lease's namespace.
-     *
-     * @deprecated use {@link #namespace(String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public LeaderElection in(String otherNamespace) {
-        return namespace(otherNamespace);
-    }
-
-    /**
-     * Sets how long the Lease is valid after a renewal.
-     *
-     * @deprecated use {@link #leaseDuration(Duration)}
-     */
-    @Deprecated(since = "0.1.0")
-    public LeaderElection lasting(Duration time) {
-        return leaseDuration(time);
-    }
-
-    /**
-     * Sets how often the holder renews the Lease.
-     *
-     * @deprecated use {@link #retryPeriod(Duration)}
-     */
-    @Deprecated(since = "0.1.0")
-    public LeaderElection retryEvery(Duration time) {
-        return retryPeriod(time);
-    }
-
-    /**
-     * Sets what the holder's identity in the Lease begins with.
-     *
-     * @deprecated use {@link #identity(String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public LeaderElection as(String otherIdentity) {
-        return identity(otherIdentity);
-    }
-
-    /**
      * Uses the name of a pod as identity, in which one container at a time takes part in the election. After a restart the
      * container takes its former Lease at once.
      */

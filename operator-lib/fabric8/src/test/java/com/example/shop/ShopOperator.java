@@ -6,7 +6,6 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -87,7 +86,6 @@ final class ShopOperator {
                 .plainStatus()
                 .adoptFieldsOf("shopreconciler", "fabric8", "fabric8-kubernetes-client");
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_6)
                 .crd(CRD)
                 .controller(controller)
                 .options(options)

@@ -9,7 +9,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
@@ -83,7 +82,6 @@ class ShopPlanTest {
                 .plansMay(SHOP, "patch")
                 .adoptFieldsOf("shopreconciler", "fabric8");
         return Operator.named("shop-operator")
-                .defaults(Defaults.V0_6)
                 .controller(controller)
                 .options(options);
     }

@@ -20,7 +20,6 @@ import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -169,7 +168,6 @@ class Fabric8Test {
     @Test
     void aDeploymentBecomesARolloutAndLosesNoField() {
         var seen = Observed.of(CLIENT, "default", "a", new ClientSpec("default", "b"))
-                .defaults(Defaults.V0_6)
                 .build();
         Deployment model = FABRIC8.unmarshal("""
                 {"metadata": {"name": "a"}, "spec": {"strategy": {"rollingUpdate": {"maxSurge": "25%", "maxUnavailable": 1}},
@@ -299,7 +297,6 @@ class Fabric8Test {
         cluster.serve(CLIENT);
         cluster.create(CLIENT, "a", new ClientSpec("default", "b"));
         cluster.operator(ports -> Operator.named("clients")
-                .defaults(Defaults.V0_6)
                 .controller(controller)
                 .start(ports.environment()));
         return cluster;

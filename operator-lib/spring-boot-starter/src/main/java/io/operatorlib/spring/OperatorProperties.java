@@ -1,6 +1,5 @@
 package io.operatorlib.spring;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.crd.CrdPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled whether the operator starts with the application
  * @param name the operator's name; {@code spring.application.name} if it is not set
- * @param defaults the rules by which the library treats the operator; set the latest for a new operator. Without it, V0_2 applies with a warning
  * @param namespaces the namespaces that it watches; none means all
  * @param namespaceLabels the labels that a namespace needs for its resources to be reconciled
  * @param shard the name of this installation, if several divide the resources
@@ -31,7 +29,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record OperatorProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String name,
-        @Nullable Defaults defaults,
         @DefaultValue List<String> namespaces,
         @DefaultValue Map<String, String> namespaceLabels,
         @DefaultValue("") String shard,

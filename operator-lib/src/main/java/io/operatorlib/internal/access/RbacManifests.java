@@ -2,13 +2,10 @@ package io.operatorlib.internal.access;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Sets;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.access.RequiredPermission.Need;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -28,10 +25,6 @@ import java.util.stream.Stream;
 public final class RbacManifests {
     private static final String MIGRATION =
             "# Storage migration rewrites the objects of all namespaces. Bind this role before you retire a version.\n";
-    private static final String OPTIONAL_COPIES =
-            "# Optional: remove the following rules if you bind every printed role.\n";
-    private static final String OPTIONAL_WRITES =
-            "# Optional: remove the following rules if your plans write no kind that is only watched.\n";
     private static final String ESCALATION = """
             # The API server lets the operator write roles and bindings only if it has all their permissions itself.
             # Otherwise add "bind" on each role that it binds, and "escalate" on each that it writes, with resourceNames.
@@ -40,13 +33,11 @@ public final class RbacManifests {
     private final RequiredPermissions permissions;
     private final String name;
     private final List<String> namespaces;
-    private final Rules rules;
 
-    public RbacManifests(RequiredPermissions permissions, String name, List<String> namespaces, Rules rules) {
+    public RbacManifests(RequiredPermissions permissions, String name, List<String> namespaces) {
         this.permissions = permissions;
         this.name = name;
         this.namespaces = List.copyOf(namespaces);
-        this.rules = rules;
     }
 
     /** The roles, one document each. */
@@ -62,19 +53,8 @@ public final class RbacManifests {
         boolean plans = needs[0] == Need.IF_PLANNED;
         String comment = plans ? adviceOnRoles(permissions.of(needs)) : needs[0] == Need.MIGRATION ? MIGRATION : "";
         var needed = groupByPlace(permissions.of(needs));
-        var optional = groupByPlace(permissions.formerlyPrinted(namespaces).of(needs));
-        if (namespaces.isEmpty() && !plans && rules.keeps(FormerBehavior.CLUSTER_ROLES_REPLACE_ROLES)) {
-            List<RequiredPermission> everywhere = optional.removeAll("");
-            needed.values().removeIf(each -> everywhere.stream().anyMatch(each::allowsTheSameAs));
-            needed.putAll("", everywhere);
-        }
-        for (String place : new TreeSet<>(Sets.union(needed.keySet(), optional.keySet()))) {
-            var further = new ArrayList<>(optional.get(place));
-            further.removeIf(each -> needed.get(place).stream().anyMatch(each::allowsTheSameAs));
-            documents.add(comment
-                    + formatHeader(role, place)
-                    + formatRules(needed.get(place))
-                    + (further.isEmpty() ? "" : (plans ? OPTIONAL_WRITES : OPTIONAL_COPIES) + formatRules(further)));
+        for (String place : new TreeSet<>(needed.keySet())) {
+            documents.add(comment + formatHeader(role, place) + formatRules(needed.get(place)));
         }
     }
 

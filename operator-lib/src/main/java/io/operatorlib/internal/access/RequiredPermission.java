@@ -39,14 +39,6 @@ public record RequiredPermission(
         return watched.isEmpty() ? List.of("") : watched;
     }
 
-    /** Tells whether both are the same rule in a role. */
-    boolean allowsTheSameAs(RequiredPermission other) {
-        return group.equals(other.group)
-                && resource.equals(other.resource)
-                && object.equals(other.object)
-                && verb.equals(other.verb);
-    }
-
     /** For people, for example {@code patch websites/status.demo.operatorlib.io}. */
     @Override
     public String toString() {

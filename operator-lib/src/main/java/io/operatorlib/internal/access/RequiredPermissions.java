@@ -23,7 +23,6 @@ import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.UnreadyAddresses;
 import io.operatorlib.leader.LeaderElection;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,12 +47,6 @@ public final class RequiredPermissions {
     private final Map<List<?>, RequiredPermission> all = new LinkedHashMap<>();
     private final List<String> crdNames;
 
-    /** Those for the Lease and the webhook server, moved to the watched namespaces. */
-    private final List<RequiredPermission> inOwnNamespace = new ArrayList<>();
-
-    /** The selections of {@code owns} and {@code watches}. */
-    private final List<Selection<?, ?>> selections = new ArrayList<>();
-
     /** The permissions of an operator. */
     public static RequiredPermissions of(List<Crd> crds, CrdPolicy policy, List<Declarations<?, ?>> controllers) {
         var permissions = new RequiredPermissions(crds);
@@ -76,9 +69,9 @@ public final class RequiredPermissions {
     /** Adds the permissions for a leader election whose namespace is set. */
     public void electing(LeaderElection election) {
         String namespace = election.namespace();
-        addInOwn(namespace, LEASES, "", Need.AT_TIMES, List.of("create"));
-        addInOwn(namespace, LEASES, election.name(), Need.ALWAYS, List.of("get", "update"));
-        addInOwn(namespace, LEASES, election.name(), Need.AT_TIMES, List.of("watch"));
+        addIn(namespace, LEASES, "", Need.AT_TIMES, List.of("create"));
+        addIn(namespace, LEASES, election.name(), Need.ALWAYS, List.of("get", "update"));
+        addIn(namespace, LEASES, election.name(), Need.AT_TIMES, List.of("watch"));
     }
 
     /** Adds the permissions of a shard. They name no Lease: it reads those of the other shards, and all share their roles. */
@@ -98,16 +91,16 @@ public final class RequiredPermissions {
         }
         String namespace = server.namespace();
         if (server.certificatesFromElsewhere()) {
-            addInOwn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get"));
+            addIn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get"));
         } else {
-            addInOwn(namespace, SECRETS, "", Need.AT_TIMES, List.of("create"));
-            addInOwn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get", "update"));
+            addIn(namespace, SECRETS, "", Need.AT_TIMES, List.of("create"));
+            addIn(namespace, SECRETS, server.secret(), Need.ALWAYS, List.of("get", "update"));
         }
         if (!server.service().isEmpty() && !server.conversions().isEmpty()) {
-            addInOwn(namespace, SLICES, "", Need.AT_TIMES, List.of("list"));
+            addIn(namespace, SLICES, "", Need.AT_TIMES, List.of("list"));
         }
         for (Conversion<?, ?> conversion : server.conversions()) {
-            addInOwn(namespace, KindRef.of(conversion.hub()), "", Need.ALWAYS, List.of("create"));
+            addIn(namespace, KindRef.of(conversion.hub()), "", Need.ALWAYS, List.of("create"));
             if (crdNames.contains(crdName(conversion.hub()))) {
                 // the server writes its CA bundle under every policy
                 add(CrdManifest.KIND, "", crdName(conversion.hub()), Need.AT_TIMES, List.of("patch"));
@@ -176,24 +169,6 @@ public final class RequiredPermissions {
                 .toList();
     }
 
-    /**
-     * The further permissions that release 765abb2c printed for an operator of these namespaces. Its users have bound no Role
-     * for the Lease, and have not declared their writes of watched kinds.
-     */
-    RequiredPermissions formerlyPrinted(List<String> namespaces) {
-        var former = new RequiredPermissions(List.of());
-        inOwnNamespace.forEach(former::add);
-        for (Selection<?, ?> selection : selections) {
-            String namespace = selection.fields().get(WatchSelector.NAMESPACE);
-            if (namespace == null || namespaces.isEmpty() || namespaces.contains(namespace)) {
-                former.add(KindRef.of(selection), "", objectOf(selection), Need.ALWAYS, READ);
-                former.add(KindRef.of(selection), "", "", Need.IF_PLANNED, WRITE);
-            }
-        }
-        former.all.keySet().removeAll(all.keySet());
-        return former;
-    }
-
     private static String objectOf(Selection<?, ?> selection) {
         return selection.fields().getOrDefault("metadata.name", "");
     }
@@ -237,12 +212,8 @@ public final class RequiredPermissions {
         if (!controller.secretNeeds().isEmpty()) {
             add(SECRETS, "", "", Need.ALWAYS, List.of("patch"));
         }
-        selections.addAll(controller.owned());
         for (Watch<?, ?, ?, ?> watch : controller.watches()) {
             addWatched(watch.selection());
-            if (!(watch instanceof Watch.ByReference)) {
-                selections.add(watch.selection());
-            }
         }
         controller.requestedKinds().forEach(requested -> add(requested, "", "", Need.ALWAYS, List.of("get")));
     }
@@ -277,14 +248,6 @@ public final class RequiredPermissions {
         String namespace = kind.namespaced() ? null : "";
         verbs.forEach(verb ->
                 add(new RequiredPermission(kind.group(), kind.plural() + subresource, object, verb, namespace, need)));
-    }
-
-    private void addInOwn(String namespace, KindRef kind, String object, Need need, List<String> verbs) {
-        addIn(namespace, kind, object, need, verbs);
-        if (kind.namespaced()) {
-            verbs.forEach(verb ->
-                    inOwnNamespace.add(new RequiredPermission(kind.group(), kind.plural(), object, verb, null, need)));
-        }
     }
 
     private void addIn(String namespace, KindRef kind, String object, Need need, List<String> verbs) {

@@ -102,7 +102,7 @@ final class InstallObjects {
         JsonObject container = container(pod);
         container.addProperty("image", options.image());
         options.env().forEach((name, value) -> setVariable(container, name, value));
-        if (operator.webhook() != null && operator.rules().drainsWebhooks()) {
+        if (operator.webhook() != null) {
             delayStop(Json.object(pod, "spec"), container);
         }
         check(pod);
@@ -221,7 +221,7 @@ final class InstallObjects {
         JsonObject configuration = emptyConfiguration(phase);
         JsonObject annotations = entry(AdmissionService.ANNOTATION, service);
         Json.object(configuration, "metadata").add("annotations", annotations);
-        if (operator.settings().closedAdmission().orElse(operator.rules().closesAdmission())) {
+        if (!operator.settings().openAdmission()) {
             annotations.addProperty(AdmissionRules.DECLARED, "true");
             JsonArray webhooks = declareWebhooks(phase, server, service).getAsJsonArray("webhooks");
             if (!webhooks
@@ -257,11 +257,9 @@ final class InstallObjects {
         spec.add("selector", entry(operator.shard().isEmpty() ? "app" : ALL_SHARDS, operator.name()));
         JsonObject service = object("v1", "Service", name);
         // a replica is ready only after the API server has had an object converted
-        if (converts && operator.rules().drainsWebhooks()) {
+        if (converts) {
             Json.object(service, "metadata")
                     .add("annotations", entry(UnreadyAddresses.ANNOTATION, UnreadyAddresses.ON_DEMAND));
-        } else if (converts) {
-            spec.addProperty("publishNotReadyAddresses", true);
         }
         return Json.with(service, "spec", spec);
     }

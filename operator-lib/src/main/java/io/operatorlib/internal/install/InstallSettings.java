@@ -3,7 +3,6 @@ package io.operatorlib.internal.install;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.immutables.value.Value;
 
 /** The content of an {@link io.operatorlib.Installation}. Nothing changes its JSON trees. */
@@ -55,8 +54,11 @@ public abstract class InstallSettings {
         return true;
     }
 
-    /** Whether the webhook configurations list the webhooks, so that they apply before any replica has run. If empty, the rules decide. */
-    public abstract Optional<Boolean> closedAdmission();
+    /** Whether the webhook configurations are empty until a replica fills them in. */
+    @Value.Default
+    public boolean openAdmission() {
+        return false;
+    }
 
     /** Contents by path. */
     public abstract Map<String, String> chartFiles();

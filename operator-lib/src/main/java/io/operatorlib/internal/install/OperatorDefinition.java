@@ -4,7 +4,6 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermissions;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
@@ -34,8 +33,7 @@ public record OperatorDefinition(
         List<Crd> crds,
         CrdPolicy crdPolicy,
         Function<List<String>, RequiredPermissions> permissions,
-        InstallSettings settings,
-        Rules rules) {
+        InstallSettings settings) {
     /** Stands for the operator's namespace, which a chart learns only when it is installed. */
     public static final String OWN_NAMESPACE = "operatorlib-own-namespace";
 

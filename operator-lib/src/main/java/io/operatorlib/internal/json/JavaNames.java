@@ -1,7 +1,5 @@
 package io.operatorlib.internal.json;
 
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.Collection;
@@ -15,7 +13,7 @@ import java.util.Set;
  * @param selected accessors of components, and fields of constants
  */
 public record JavaNames(boolean all, Set<AnnotatedElement> selected) {
-    /** None, unless the process has the {@linkplain FormerBehavior#JAVA_NAMES_ARE_WRITTEN former behavior}. */
+    /** None: Jackson's annotations count everywhere. */
     public static final JavaNames DEFAULT = new JavaNames(false, Set.of());
 
     public static final JavaNames ALL = new JavaNames(true, Set.of());
@@ -37,6 +35,6 @@ public record JavaNames(boolean all, Set<AnnotatedElement> selected) {
     }
 
     public boolean include(AnnotatedElement element) {
-        return all || selected.contains(element) || Rules.ofProcess().keeps(FormerBehavior.JAVA_NAMES_ARE_WRITTEN);
+        return all || selected.contains(element);
     }
 }

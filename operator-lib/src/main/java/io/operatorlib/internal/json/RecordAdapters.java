@@ -15,8 +15,6 @@ import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import io.operatorlib.crd.Default;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.RecordShape.Component;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -124,15 +122,6 @@ final class RecordAdapters implements TypeAdapterFactory {
                     });
         }
 
-        /** Selecting the former behavior reverses which name counts, and must not bring back an outdated value. */
-        void checkOverridden(JsonReader in, Object other) {
-            if (Rules.ofProcess().keeps(FormerBehavior.JAVA_NAMES_ARE_WRITTEN) && !isDefault(other)) {
-                throw new CodecException(
-                        in.getPreviousPath() + "." + component.name(),
-                        "has another value as " + String.join(" or ", component.otherNames()) + ": remove one of them");
-            }
-        }
-
         // the decoded value is shared by several readers, so it must be immutable
         private @Nullable Object fixed(@Nullable Object value) {
             Class<?> raw = component.raw();
@@ -206,8 +195,6 @@ final class RecordAdapters implements TypeAdapterFactory {
                 Object other = others[i];
                 if (other != null && (value == null || members.get(i).isDefault(value))) {
                     values[i] = other;
-                } else if (other != null && !Objects.deepEquals(value, other)) {
-                    members.get(i).checkOverridden(in, other);
                 }
             }
             for (int i = 0; i < values.length; i++) {

@@ -6,7 +6,6 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.RequiredPermission;
-import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
@@ -48,6 +47,9 @@ public final class SchemaCheck {
 
     /** Longer, because the operator works meanwhile, perhaps for weeks. */
     private static final Duration STATUS_RETRY = Duration.ofSeconds(10);
+
+    private static final String KEEP_JAVA_NAMES =
+            "replace @JsonProperty by @JsonAlias on these fields, and do not let Jackson's annotations ignore them";
 
     private final KubeClient client;
     private final InstalledCrds crds;
@@ -161,11 +163,11 @@ public final class SchemaCheck {
             checkWebhooks(kind, crd.filter(own -> own.versions().size() > 1).isPresent(), applied, kept);
             if (!kept.isEmpty()) {
                 LOG.warn(
-                        "Jackson's annotations do not count where the installed CRD has the Java names; set {}=765abb2c to keep"
-                                + " these in printed CRDs, too kind={} fields={}",
-                        FormerBehavior.VARIABLE,
+                        "Jackson's annotations do not count where the installed CRD has the Java names kind={} fields={} advice=\"to keep these"
+                                + " names in printed CRDs too, {}\"",
                         kind,
-                        kept.values());
+                        kept.values(),
+                        KEEP_JAVA_NAMES);
             }
             names = names.plus(kept.keySet());
         }
@@ -204,8 +206,7 @@ public final class SchemaCheck {
                 .toList();
         if (!written.isEmpty()) {
             throw new MissingFieldsException("the CRD of " + kind + " has the Java names " + written
-                    + ", but webhooks follow Jackson's annotations: set " + FormerBehavior.VARIABLE
-                    + "=765abb2c, or apply the printed CRD");
+                    + ", but webhooks follow Jackson's annotations: apply the printed CRD, or " + KEEP_JAVA_NAMES);
         }
     }
 

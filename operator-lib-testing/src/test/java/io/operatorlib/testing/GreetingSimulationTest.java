@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -42,7 +41,6 @@ class GreetingSimulationTest {
 
     private static void operator(SimPorts ports) {
         Operator.named("greeting-operator")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(
                         Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingSimulationTest::reconcile))

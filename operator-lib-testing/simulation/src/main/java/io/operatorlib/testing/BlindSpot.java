@@ -7,8 +7,7 @@ package io.operatorlib.testing;
  * @param way how the operator misses it
  * @param restart the number of the event at which the operator restarts; 0 if it does not
  */
-@SuppressWarnings("deprecation") // programs can use the earlier name of an injection point
-public record BlindSpot(int number, Way way, int restart) implements HarmPoint {
+public record BlindSpot(int number, Way way, int restart) implements InjectionPoint {
     /** How the operator misses an event. */
     public enum Way {
         /** The event, and all later ones of its watch, arrive late; other watches are not delayed. */

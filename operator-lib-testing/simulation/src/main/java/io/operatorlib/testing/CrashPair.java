@@ -9,8 +9,7 @@ import io.operatorlib.internal.InternalApi;
  * @hidden
  */
 @InternalApi
-@SuppressWarnings("deprecation") // programs can use the earlier name of an injection point
-public record CrashPair(CrashPoint first, CrashPoint second) implements HarmPoint {
+public record CrashPair(CrashPoint first, CrashPoint second) implements InjectionPoint {
     @Override
     public int number() {
         return first.number();

@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param moment what happens at the effect
  * @param restart how long the operator is down after the crash
  */
-@SuppressWarnings("deprecation") // programs can use the earlier name of an injection point
-public record CrashPoint(int effect, Moment moment, Duration restart) implements HarmPoint {
+public record CrashPoint(int effect, Moment moment, Duration restart) implements InjectionPoint {
     /** What happens at the effect. */
     public enum Moment {
         /** The operator crashes before the effect, which does not take place. */

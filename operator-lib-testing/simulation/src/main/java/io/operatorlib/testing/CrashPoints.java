@@ -11,7 +11,7 @@ import java.util.List;
  * second crash is followed by a delay before the restart.
  *
  * <p>Tests of an operator call {@code Chaos.crashPoints}, which also compares the final states. This class runs a scripted
- * {@link Scenario}. Assign the result to a {@link FaultReport}; that causes no deprecation warning:
+ * {@link Scenario}:
  *
  * <pre>{@code
  * FaultReport report = CrashPoints.of("greeting", 1, scenario).orThrow();
@@ -36,8 +36,7 @@ public final class CrashPoints {
      *
      * @param name the scenario's name in the report and in replay commands
      */
-    @SuppressWarnings("deprecation") // compiled programs link to this result type
-    public static HarmTable of(String name, long seed, Scenario scenario) {
+    public static FaultReport of(String name, long seed, Scenario scenario) {
         return of(name, seed, 1, scenario);
     }
 
@@ -46,12 +45,7 @@ public final class CrashPoints {
      *
      * @param name the scenario's name in the report and in replay commands
      */
-    @SuppressWarnings("deprecation") // compiled programs link to this result type
-    public static HarmTable of(String name, long seed, int every, Scenario scenario) {
-        return (HarmTable) allWays(name, seed, every, scenario);
-    }
-
-    private static FaultReport allWays(String name, long seed, int every, Scenario scenario) {
+    public static FaultReport of(String name, long seed, int every, Scenario scenario) {
         int pairs = Integer.getInteger(PAIRS, 0);
         return pairs > 0
                 ? pairsOf(name, seed, every, pairs, scenario)
@@ -67,7 +61,7 @@ public final class CrashPoints {
      */
     public static FaultReport sample(String name, long seed, int every, Scenario scenario) {
         if (InjectionRuns.isSelectedByProperty() || Integer.getInteger(PAIRS, 0) > 0) {
-            return allWays(name, seed, every, scenario);
+            return of(name, seed, every, scenario);
         }
         return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected)
                 .enumerate("effects", CrashPoint.Moment.values().length, faultFree -> oneWayEach(faultFree, every));

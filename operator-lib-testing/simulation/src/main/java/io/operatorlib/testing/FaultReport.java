@@ -1,5 +1,6 @@
 package io.operatorlib.testing;
 
+import io.operatorlib.testing.internal.InjectionResults;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.ThreadLines;
 import java.time.Duration;
@@ -10,52 +11,79 @@ import java.util.stream.Collectors;
  * The result of a scenario that was run once for each point at which a fault could be injected.
  *
  * <p>Call {@link #orThrow} or {@link #failures}. A {@code ChaosTest} that calls neither fails if a run has failed.
- *
- * @see CrashPoints
- * @see MissedEvents
  */
-@SuppressWarnings("deprecation") // the data have the earlier name
-public sealed interface FaultReport permits HarmTable {
+public final class FaultReport {
+    final InjectionResults results;
+    volatile List<String> notChecked = List.of("whatever the scenario does not assert");
+
+    /** Whether the test has asked for the failures. */
+    volatile boolean read;
+
+    FaultReport(InjectionResults results) {
+        this.results = results;
+    }
+
     /** The scenario's name. */
-    String scenario();
+    public String scenario() {
+        return results.scenario();
+    }
 
     /** The seed of all runs. */
-    long seed();
+    public long seed() {
+        return results.seed();
+    }
 
     /** The kind of the {@link #moments}: {@code effects} or {@code events}. */
-    String what();
+    public String what() {
+        return results.what();
+    }
 
     /** The effects or watch events of the run without faults at which faults could be injected, in order. */
-    List<String> moments();
+    public List<String> moments() {
+        return results.moments();
+    }
 
     /** The number of different faults that can be injected at each moment. */
-    int ways();
+    public int ways() {
+        return results.ways();
+    }
 
     /** The number of runs for which a fault was planned. With pairs of faults, without those that end before the second. */
-    int runs();
+    public int runs() {
+        return results.runs();
+    }
 
     /** The number of runs in which the planned fault was injected. Every other run is among the {@link #failures}. */
-    default int injected() {
+    public int injected() {
         return runs()
-                - (int) SimInternals.Unstable.findings(this).stream()
+                - (int) results.failures().stream()
                         .filter(failure -> failure.message().equals(InjectionRuns.NOT_INJECTED))
                         .count();
     }
 
     /** The runs that failed, in the order of their injection points. */
-    List<? extends Failure> failures();
+    public List<Failure> failures() {
+        read = true;
+        return results.failures();
+    }
 
     /** The steps of all runs: how often a simulated thread ran. */
-    long steps();
+    public long steps() {
+        return results.steps();
+    }
 
     /** The simulated time of all runs together. */
-    Duration virtualTime();
+    public Duration virtualTime() {
+        return results.virtualTime();
+    }
 
     /** The time that all runs took together. */
-    Duration realTime();
+    public Duration realTime() {
+        return results.realTime();
+    }
 
     /** A summary in one line: how many effects or events, runs, failures, injected faults and seconds, and what was not checked. */
-    default String line() {
+    public String line() {
         return String.format(
                 "%-34s seed %-4d %4d %s × %d = %5d runs%s, %d failures, %d faults injected, %6.1f s (%,d steps, %.1f simulated hours); not checked: %s",
                 scenario(),
@@ -65,16 +93,16 @@ public sealed interface FaultReport permits HarmTable {
                 ways(),
                 runs(),
                 runs() == ways() * moments().size() ? "" : " (a sample)",
-                SimInternals.Unstable.findings(this).size(),
+                results.failures().size(),
                 injected(),
                 realTime().toNanos() / 1e9,
                 steps(),
                 virtualTime().toSeconds() / 3600.0,
-                String.join("; ", SimInternals.Unstable.findings(this).notChecked()));
+                String.join("; ", notChecked));
     }
 
     /** The summaries of several scenarios with the same kind of fault, and their sum in the last line. */
-    static String summary(List<? extends FaultReport> reports) {
+    public static String summary(List<? extends FaultReport> reports) {
         if (reports.isEmpty()) {
             return "";
         }
@@ -87,7 +115,7 @@ public sealed interface FaultReport permits HarmTable {
                 reports.stream().mapToInt(FaultReport::runs).sum(),
                 reports.stream()
                         .mapToInt(
-                                report -> SimInternals.Unstable.findings(report).size())
+                                report -> report.results.failures().size())
                         .sum(),
                 reports.stream().mapToInt(FaultReport::injected).sum(),
                 reports.stream()
@@ -102,7 +130,7 @@ public sealed interface FaultReport permits HarmTable {
      *
      * @throws SimulationFailure if a run failed
      */
-    default FaultReport orThrow() {
+    public FaultReport orThrow() {
         if (failures().isEmpty()) {
             return this;
         }
@@ -119,15 +147,12 @@ public sealed interface FaultReport permits HarmTable {
         throw new SimulationFailure(ThreadLines.moveToEnd(message.toString()));
     }
 
-    /** A run that failed. */
-    sealed interface Failure permits HarmTable.Failure {
-        /** Where the fault was injected. */
-        InjectionPoint point();
-
-        /** The effect or the watch event at which it was injected. */
-        String moment();
-
-        /** What was wrong, with the writes and external effects around the fault. */
-        String message();
-    }
+    /**
+     * A run that failed.
+     *
+     * @param point where the fault was injected
+     * @param moment the effect or the watch event at which it was injected
+     * @param message what was wrong, with the writes and external effects around the fault
+     */
+    public record Failure(InjectionPoint point, String moment, String message) {}
 }

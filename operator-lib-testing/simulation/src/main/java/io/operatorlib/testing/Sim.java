@@ -51,9 +51,6 @@ public final class Sim implements AutoCloseable {
     /** Lines about a mistake that the cluster has seen, which come first when an awaited condition stays false. */
     Supplier<String> knownCause = () -> "";
 
-    /** Whether the run belongs to {@code Checks.V0_5} or a later set. */
-    boolean strict;
-
     private Sim(
             long seed, @Nullable SimThreads threads, Optional<InjectionPoint> point, @Nullable Consumer<String> sink) {
         this.seed = seed;
@@ -120,16 +117,6 @@ public final class Sim implements AutoCloseable {
      */
     public KubeApi client(KubeApi server) {
         return processes.ofTest(() -> server).kubeApi();
-    }
-
-    /**
-     * The same as {@link #client}.
-     *
-     * @deprecated use {@link #client}
-     */
-    @Deprecated(since = "0.1.0")
-    public KubeApi door(KubeApi server) {
-        return client(server);
     }
 
     /** The ports for simulated external systems that the test itself calls. They have no Kubernetes API. */
@@ -221,16 +208,6 @@ public final class Sim implements AutoCloseable {
         return effects.inject(skipped, moment);
     }
 
-    /**
-     * The same as {@link #injectAtWrites}.
-     *
-     * @deprecated use {@link #injectAtWrites}
-     */
-    @Deprecated(since = "0.1.0")
-    public Runnable harm(IntSupplier passedOver, Supplier<CrashPoint.Moment> moment) {
-        return injectAtWrites(passedOver, moment);
-    }
-
     /** Starts a fault between the operator and the API server. */
     public void begin(ApiFault fault) {
         operatorNetwork.add(fault);
@@ -283,16 +260,6 @@ public final class Sim implements AutoCloseable {
     public void startInjectionHere() {
         effects.beginHere();
         watchEvents.beginHere();
-    }
-
-    /**
-     * The same as {@link #startInjectionHere}.
-     *
-     * @deprecated use {@link #startInjectionHere}
-     */
-    @Deprecated(since = "0.1.0")
-    public void harmBeginsHere() {
-        startInjectionHere();
     }
 
     /** Excludes everything from now on from {@link CrashPoints} and {@link MissedEvents}, such as periodic work. */

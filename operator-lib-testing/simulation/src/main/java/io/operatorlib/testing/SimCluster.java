@@ -171,7 +171,9 @@ public final class SimCluster {
         var definition = new OperatorInternals(operator.apply(sim.ports()));
         var installation = new SimInstallation(definition);
         var cluster = new SimCluster(sim, installation.account());
-        installation.install(cluster.server, sim.strict ? Optional.of(cluster.secondEdits) : Optional.empty());
+        // only Checks reads what a second call changes, and only its runs follow calls
+        boolean repeatsEdits = sim.kernel.external().followsCalls();
+        installation.install(cluster.server, repeatsEdits ? Optional.of(cluster.secondEdits) : Optional.empty());
         cluster.conversions = definition.conversions();
         cluster.operator(
                 ports -> new OperatorInternals(operator.apply(ports)).start(ports.environment()),

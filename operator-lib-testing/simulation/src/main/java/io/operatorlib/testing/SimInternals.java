@@ -8,7 +8,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.Tracing;
 import io.operatorlib.testing.internal.ExternalSystems;
-import io.operatorlib.testing.internal.Findings;
+import io.operatorlib.testing.internal.InjectionResults;
 import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.SecondEdits;
 import io.operatorlib.testing.internal.SimCallers;
@@ -77,21 +77,6 @@ public final class SimInternals {
             return sim.kernel.external();
         }
 
-        /** Whether a run belongs to {@code Checks}. Other tests keep the simulation that they were written for. */
-        public static boolean isUnderChecks(SimCluster cluster) {
-            return external(cluster.sim).followsCalls();
-        }
-
-        /** Marks a run as one of {@code Checks.V0_5} or a later set. */
-        public static void makeStrict(Sim sim) {
-            sim.strict = true;
-        }
-
-        /** Whether {@link #makeStrict} has marked a run. */
-        public static boolean isStrict(SimCluster cluster) {
-            return cluster.sim.strict;
-        }
-
         /** Like {@link MissedEvents#of(String, long, Scenario)}, with at most that many faults. */
         public static FaultReport sampleMissedEvents(String name, int most, Scenario scenario) {
             return MissedEvents.spread(name, most, scenario);
@@ -102,7 +87,7 @@ public final class SimInternals {
             return sim.kernel.stages();
         }
 
-        /** What the webhooks of an operator that {@link SimCluster#running} has installed do at a second call, in a strict run. */
+        /** What the webhooks of an operator that {@link SimCluster#running} has installed do at a second call, under {@code Checks}. */
         public static SecondEdits secondEdits(SimCluster cluster) {
             return cluster.secondEdits;
         }
@@ -117,10 +102,19 @@ public final class SimInternals {
             sim.kernel.noteFault(what);
         }
 
-        /** The failures of a report, which do not count as read by this. */
-        @SuppressWarnings("deprecation") // the data have the earlier name
-        public static Findings<? extends FaultReport.Failure> findings(FaultReport report) {
-            return ((HarmTable) report).findings();
+        /** The report that a test gets for the results of its runs. */
+        public static FaultReport createReport(InjectionResults results) {
+            return new FaultReport(results);
+        }
+
+        /** Whether a run has failed, and the test has not asked for the failures. */
+        public static boolean hasUnreadFailures(FaultReport report) {
+            return !report.read && !report.results.failures().isEmpty();
+        }
+
+        /** Sets what the summary of a report lists as not checked. */
+        public static void setNotChecked(FaultReport report, List<String> subjects) {
+            report.notChecked = List.copyOf(subjects);
         }
 
         /** Waits until the API server serves a kind. */

@@ -72,7 +72,7 @@ public final class SimulatedKind<D> {
 
     /**
      * The same kind, whose objects are busy for this time after each creation and each update. A busy object refuses updates and
-     * passwords. From {@code Checks.V0_5} on, a rule fails if the operator does not wait for it.
+     * passwords. A rule of {@code Checks} fails if the operator does not wait for it.
      *
      * <pre>{@code
      * simulated.busyFor(Duration.ofMinutes(2), cache -> new Cache(cache.nodes(), cache.window(), "creating"))

@@ -28,14 +28,4 @@ public final class SimulationFailure extends AssertionError {
     public String invariant() {
         return invariant;
     }
-
-    /**
-     * The same as {@link #invariant}.
-     *
-     * @deprecated use {@link #invariant}
-     */
-    @Deprecated(since = "0.1.0")
-    public String oracle() {
-        return invariant;
-    }
 }

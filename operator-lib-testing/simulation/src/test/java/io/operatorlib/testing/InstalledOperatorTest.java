@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -44,7 +43,6 @@ class InstalledOperatorTest {
 
     private static Operator operator(ConversionServer server) {
         return Operator.named("notes")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(NOTE).spoke(CrdVersion.of(OLD)))
                 .leaderElection(LeaderElection.lease("notes"))
                 .webhookServer(server.converting(Conversion.hub(NOTE)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -28,7 +27,6 @@ class MissingInputsTest {
     /** Its poll and its action always throw. */
     private static Operator operator(SimPorts ports) {
         return Operator.named("topics")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(TOPIC))
                 .controller(Controller.of(TOPIC)
                         .reads(

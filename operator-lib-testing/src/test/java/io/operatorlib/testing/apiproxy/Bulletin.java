@@ -7,7 +7,6 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.KubeApis;
 import io.operatorlib.Observed;
@@ -78,7 +77,6 @@ final class Bulletin implements AutoCloseable {
 
     static Operator operator(String namespace) {
         return Operator.named("bulletins")
-                .defaults(Defaults.V0_6)
                 .namespaces(List.of(namespace))
                 .controller(Controller.of(KIND)
                         .owns(V1ConfigMap.class)

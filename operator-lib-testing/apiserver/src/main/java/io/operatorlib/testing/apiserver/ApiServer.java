@@ -287,14 +287,6 @@ public final class ApiServer {
         return store.revision();
     }
 
-    /**
-     * From now on, does two more things that Kubernetes does: refuses an invalid Ingress, and calls a mutating webhook with the reinvocation policy
-     * {@code IfNeeded} again. {@code Checks.V0_5} and later sets turn this on.
-     */
-    public void makeStrict() {
-        verbs.makeStrict();
-    }
-
     /** Forgets all past changes, as a compaction of etcd does. Requests for an older revision then fail with 410. */
     public void compact() {
         store.compact();

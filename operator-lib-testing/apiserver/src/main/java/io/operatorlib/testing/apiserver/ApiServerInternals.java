@@ -31,11 +31,6 @@ public final class ApiServerInternals {
         server.verbs.deriveUids(derive);
     }
 
-    /** Lets a strict server refuse an empty {@code ingressClassName}, and a new Ingress whose annotation names another class. */
-    public static void checkIngressClasses(ApiServer server) {
-        server.verbs.checkIngressClasses();
-    }
-
     /** Whether the server validates the content of a kind, and not only its metadata. */
     public static boolean validates(ApiServer server, ServedKind kind) {
         return server.verbs.validates(kind);

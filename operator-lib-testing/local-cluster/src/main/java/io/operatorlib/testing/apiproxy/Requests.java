@@ -61,16 +61,6 @@ public final class Requests {
     }
 
     /**
-     * Injects a fault into these requests.
-     *
-     * @deprecated use {@link #inject}
-     */
-    @Deprecated(since = "0.1.0")
-    public Rule meet(ApiFault fault) {
-        return inject(fault);
-    }
-
-    /**
      * Kills the sender before the requests reach the API server; there is no reply.
      *
      * @param kill ends the sender, before it returns

@@ -104,14 +104,4 @@ public final class Rule {
     public synchronized int hits() {
         return met;
     }
-
-    /**
-     * The number of requests that this rule has affected.
-     *
-     * @deprecated use {@link #hits}
-     */
-    @Deprecated(since = "0.1.0")
-    public int met() {
-        return hits();
-    }
 }

@@ -1,15 +1,13 @@
 package io.operatorlib.testing.cluster;
 
 import io.kubernetes.client.openapi.models.V1PodSpec;
-import io.operatorlib.testing.Program;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
-import io.operatorlib.testing.cluster.controllers.AllWorkloads;
 import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import java.util.function.Predicate;
 
 /**
- * Stand-ins for the controllers of Deployments, ReplicaSets, StatefulSets and Jobs in a simulated cluster, with the garbage
+ * Stand-ins for the controllers of Deployments, ReplicaSets, StatefulSets, DaemonSets and Jobs in a simulated cluster, with the garbage
  * collector and the deletion of Namespaces. They create ReplicaSets and pods, and roll them out as Kubernetes does. No container runs: two seconds after its
  * creation a pod is ready, or has succeeded if its restart policy is not {@code Always}.
  *
@@ -18,7 +16,7 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>Chaos tests do not compare the objects that the stand-ins create. Pods do not wait for their claims, Secrets or
- * ConfigMaps. Do not use them beside a simulated kubelet. Under {@code Checks}, a DaemonSet gets one pod too. From {@code Checks.V0_5} on, a
+ * ConfigMaps. Do not use them beside a simulated kubelet. A DaemonSet gets one pod, and a
  * HorizontalPodAutoscaler keeps its workload at {@code minReplicas}, as it does without load.
  */
 public final class SimulatedWorkloads {
@@ -36,9 +34,6 @@ public final class SimulatedWorkloads {
      */
     public static void addTo(SimCluster cluster, Predicate<V1PodSpec> fails) {
         cluster.collectGarbage();
-        Program all = ports ->
-                AllWorkloads.start(ports.kubeApi(), ports.scheduler(), fails, SimInternals.Unstable.isStrict(cluster));
-        Program withoutDaemonSets = ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails);
-        SimInternals.workloads(cluster, SimInternals.Unstable.isUnderChecks(cluster) ? all : withoutDaemonSets);
+        SimInternals.workloads(cluster, ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails));
     }
 }

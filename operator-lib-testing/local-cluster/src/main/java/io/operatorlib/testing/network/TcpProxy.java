@@ -189,36 +189,6 @@ public final class TcpProxy implements AutoCloseable {
         trafficChanged();
     }
 
-    /**
-     * Sets the traffic between two parties, in both directions.
-     *
-     * @deprecated use {@link #set}
-     */
-    @Deprecated(since = "0.1.0")
-    public void between(String one, String other, Traffic traffic) {
-        set(one, other, traffic);
-    }
-
-    /**
-     * Sets the traffic from one party to another.
-     *
-     * @deprecated use {@link #setOneWay}
-     */
-    @Deprecated(since = "0.1.0")
-    public void toward(String sender, String receiver, Traffic traffic) {
-        setOneWay(sender, receiver, traffic);
-    }
-
-    /**
-     * Resets the open connections between two parties.
-     *
-     * @deprecated use {@link #reset}
-     */
-    @Deprecated(since = "0.1.0")
-    public void breakOff(String one, String other) {
-        reset(one, other);
-    }
-
     private void trafficChanged() {
         changed = true;
         selector.wakeup();

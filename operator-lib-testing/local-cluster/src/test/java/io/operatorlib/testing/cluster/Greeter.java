@@ -2,7 +2,6 @@ package io.operatorlib.testing.cluster;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -22,7 +21,6 @@ final class Greeter {
 
     public static void main(String[] arguments) {
         Operator.named("greeter")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(GREETING))
                 .controller(Controller.of(GREETING)
                         .owns(V1ConfigMap.class)

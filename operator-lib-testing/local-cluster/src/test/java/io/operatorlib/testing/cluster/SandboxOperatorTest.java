@@ -10,7 +10,6 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.util.Yaml;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -62,7 +61,6 @@ class SandboxOperatorTest {
 
     private static Operator operator(Release release) {
         var operator = Operator.named("sandbox")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SANDBOX))
                 .controller(Controller.of(SANDBOX)
                         .owns(V1Namespace.class)

@@ -8,7 +8,6 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimSpec;
 import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -52,7 +51,6 @@ class SimulatedStorageTest {
         return ChaosScenario.of(
                         "disk",
                         ports -> Operator.named("disks")
-                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(KIND))
                                 .controller(Controller.of(KIND)
                                         .owns(V1PersistentVolumeClaim.class)

@@ -9,7 +9,6 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -65,7 +64,7 @@ final class Apps {
     }
 
     static Operator operator(Controller<Spec, Status> controller) {
-        return Operator.named("apps").defaults(Defaults.V0_6).crd(Crd.hub(KIND)).controller(controller);
+        return Operator.named("apps").crd(Crd.hub(KIND)).controller(controller);
     }
 
     /** The expectation is about the status only: the checks of the neighbours must find the rest. */

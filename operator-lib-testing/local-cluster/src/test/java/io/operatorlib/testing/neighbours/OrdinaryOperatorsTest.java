@@ -23,7 +23,6 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -249,7 +248,6 @@ class OrdinaryOperatorsTest {
         return ChaosScenario.of(
                         "sets a readiness gate",
                         ports -> Operator.named("gates")
-                                .defaults(Defaults.V0_6)
                                 .controller(Controller.of(pods)
                                         .reconcile(seen -> Plan.<V1PodStatus>withoutStatus()
                                                 .condition(Condition.of(

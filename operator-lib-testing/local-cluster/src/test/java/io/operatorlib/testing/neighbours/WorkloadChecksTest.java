@@ -20,7 +20,6 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
 import io.kubernetes.client.openapi.models.V1ServiceSpec;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -117,7 +116,6 @@ class WorkloadChecksTest {
         var scenario = ChaosScenario.ofOperator(
                         "agent",
                         () -> Operator.named("agents")
-                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(AGENT))
                                 .controller(controller))
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))

@@ -9,7 +9,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -54,7 +53,7 @@ class CorrectShapesTest {
     private static final ControllerOptions PLAIN = ControllerOptions.of(APP).plainStatus();
 
     private static Operator operator(Controller<Spec, Status> controller) {
-        return Operator.named("apps").defaults(Defaults.V0_6).crd(Crd.hub(APP)).controller(controller);
+        return Operator.named("apps").crd(Crd.hub(APP)).controller(controller);
     }
 
     private static ChaosScenario<SimCluster> scenario(Function<Sim, Function<SimPorts, Operator>> operators) {

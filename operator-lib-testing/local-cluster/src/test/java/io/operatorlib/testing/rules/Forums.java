@@ -11,7 +11,6 @@ import io.operatorlib.CommandResult;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -93,7 +92,6 @@ final class Forums {
                 })
                 .reconcile(seen -> reconcile(seen, bug));
         return Operator.named("forums")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(FORUM))
                 .options(ControllerOptions.of(FORUM).podClientMay("exec"))
                 .controller(controller);

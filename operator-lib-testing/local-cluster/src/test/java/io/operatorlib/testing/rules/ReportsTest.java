@@ -81,7 +81,7 @@ class ReportsTest {
                 .apply(buildServer(seen))
                 .apply(Resources.service(seen.childMeta("web"), Map.of("shop", "a"), Map.of("http", 80))));
 
-        assertThat(catchThrowable(() -> Checks.V0_6.tests(scenario)).getMessage())
+        assertThat(catchThrowable(() -> Checks.tests(scenario)).getMessage())
                 .containsSubsequence(
                         "advice: the operator's roles do not allow [get services]",
                         "writes and external effects",
@@ -94,7 +94,7 @@ class ReportsTest {
         var scenario = scenario(
                 seen -> begin(seen).apply(buildServer(seen)).waitUntil(false, "the claim data-a-server-0 is bound"));
 
-        assertThatThrownBy(() -> Checks.V0_6.tests(scenario))
+        assertThatThrownBy(() -> Checks.tests(scenario))
                 .hasMessageContaining("default/data-a-server-0. Call SimulatedStorage.addTo");
     }
 

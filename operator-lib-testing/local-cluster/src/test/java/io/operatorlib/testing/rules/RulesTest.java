@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -99,7 +98,6 @@ class RulesTest {
         var scenario = ChaosScenario.ofOperator(
                         "board",
                         () -> Operator.named("boards")
-                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(kind))
                                 .controller(Controller.of(kind).reconcile(any -> Plan.of(new Shops.Status(true)))))
                 .given(kind, "bare", new Board(Map.of()))

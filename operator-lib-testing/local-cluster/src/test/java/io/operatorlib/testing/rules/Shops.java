@@ -28,7 +28,6 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
@@ -95,7 +94,6 @@ final class Shops {
 
     static Operator operator(Controller<Spec, Status> controller) {
         return Operator.named("shops")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(SHOP))
                 .controller(controller);
     }

@@ -192,7 +192,7 @@ class StricterChecksTest {
                                 .filter(ingress -> !"".equals(ingress.getSpec().getIngressClassName()))
                                 .isPresent());
 
-        assertThatThrownBy(() -> Checks.V0_6.tests(scenario)).hasMessageContaining(refusal);
+        assertThatThrownBy(() -> Checks.tests(scenario)).hasMessageContaining(refusal);
         assertThat(Checks.V0_5.tests(scenario)).isNotEmpty();
     }
 

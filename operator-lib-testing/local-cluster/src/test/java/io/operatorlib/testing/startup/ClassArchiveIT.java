@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
@@ -53,7 +52,6 @@ class ClassArchiveIT {
             // a training run must not need the ports that the operator declares
             try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 Operator.named("notes")
-                        .defaults(Defaults.V0_6)
                         .crd(Crd.hub(kind))
                         .controller(Controller.of(kind)
                                 .handles(

@@ -13,7 +13,6 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -91,7 +90,6 @@ enum ShopRelease {
         var kind = Kind.of("example.com", "v1", "Shop", spec, ShopStatus.class);
         Crd crd = Crd.hub(kind).revision(this == FIRST ? 2 : this == LOWER_REVISION ? 1 : 3);
         return Operator.named("shop")
-                .defaults(Defaults.V0_6)
                 .crd(hasMetrics() || this == LOWER_REVISION ? crd.printerColumn("Image", ".spec.image") : crd)
                 .namespaces(this == OTHER_NAMESPACE ? List.of("other") : List.of())
                 .leaderElection(LeaderElection.lease("shop"))

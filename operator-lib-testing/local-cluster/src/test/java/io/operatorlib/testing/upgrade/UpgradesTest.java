@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -104,7 +103,6 @@ class UpgradesTest {
         return ChaosScenario.ofOperator(
                         "box",
                         () -> Operator.named("box")
-                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(hub).spoke(CrdVersion.of(spoke)))
                                 .controller(Controller.of(hub).reconcile(seen -> Plan.of(new OwnStatus(List.of())))))
                 .given("{apiVersion: example.com/" + version + ", kind: Box, metadata: {name: a}, spec: {size: 1}}");

@@ -4,7 +4,6 @@ import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
-import io.operatorlib.testing.HarmTable;
 import io.operatorlib.testing.MissedEvents;
 import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.SimInternals;
@@ -117,11 +116,6 @@ public final class Chaos {
         }
 
         @Value.Default
-        boolean settledEdits() {
-            return false;
-        }
-
-        @Value.Default
         Path folder() {
             return Path.of("target", "chaos");
         }
@@ -175,15 +169,6 @@ public final class Chaos {
         return new Chaos(settings.withOvertakingEdits(true));
     }
 
-    /**
-     * Makes {@link #crashPoints(ChaosScenario)} and {@link #missedEvents} let the operator come to rest before each edit, and
-     * compare the state then, too. Otherwise an edit follows as soon as the expectations are true: it can repair what the
-     * fault has broken, or overtake work that the expectations do not mention.
-     */
-    public Chaos withSettledEdits() {
-        return new Chaos(settings.withSettledEdits(true));
-    }
-
     /** Sets the folder for the schedules and timelines of failures. The default is {@code target/chaos}. */
     public Chaos into(Path place) {
         return new Chaos(settings.withFolder(place));
@@ -192,38 +177,21 @@ public final class Chaos {
     /**
      * Crashes the operator before and after each of its writes, and loses the reply to each: one fault in each run. In every
      * run a user makes each edit once. The operator must reach the same state as without faults, and create as many objects.
+     *
+     * <p>The operator comes to rest before each edit, and the state is compared then too, because the edit could repair what the
+     * fault has broken.
      */
     public FaultReport crashPoints(ChaosScenario<?> scenario) {
         return addLimits(scenario, CrashPoints.of(scenario.name(), 1, settings.every(), edits(scenario)));
     }
 
     /**
-     * The same as {@link #crashPoints(ChaosScenario)}.
-     *
-     * @deprecated use {@link #crashPoints(ChaosScenario)}
-     */
-    @Deprecated(since = "0.1.0")
-    public HarmTable crashPoints(Workload<?> workload) {
-        return (HarmTable) crashPoints(workload.scenario());
-    }
-
-    /**
      * Makes the operator miss each watch event, one in each run: the event is delayed, it is dropped until its object changes
      * again, or the operator restarts at a stale API server. In every run a user makes each edit once. The operator must
-     * reach the same state as without faults, and create as many objects.
+     * reach the same state as without faults, both before each edit and in the end, and create as many objects.
      */
     public FaultReport missedEvents(ChaosScenario<?> scenario) {
         return addLimits(scenario, MissedEvents.of(scenario.name(), 1, settings.every(), edits(scenario)));
-    }
-
-    /**
-     * The same as {@link #missedEvents}.
-     *
-     * @deprecated use {@link #missedEvents}
-     */
-    @Deprecated(since = "0.1.0")
-    public HarmTable blindSpots(Workload<?> workload) {
-        return (HarmTable) missedEvents(workload.scenario());
     }
 
     FaultReport sampleMissedEvents(ChaosScenario<?> scenario, int most) {
@@ -231,16 +199,15 @@ public final class Chaos {
     }
 
     private static FaultReport addLimits(ChaosScenario<?> scenario, FaultReport report) {
-        SimInternals.Unstable.findings(report).setNotChecked(Check.notChecked(scenario));
+        SimInternals.Unstable.setNotChecked(report, Check.notChecked(scenario));
         return report;
     }
 
     private <W> Scenario edits(ChaosScenario<W> scenario) {
-        var check = new Check<>(
-                scenario.name(), scenario, List.of(settings.settledEdits() ? Timing.SETTLED : Timing.CONVERGED));
+        var check = new Check<>(scenario.name(), scenario, List.of(Timing.SETTLED));
         return sim -> {
             try (var run = new ScenarioRun<>(scenario)) {
-                run.playEdits(sim, check, settings.settledEdits());
+                run.playEdits(sim, check);
             }
         };
     }
@@ -354,16 +321,6 @@ public final class Chaos {
         var runs = replayed.map(List::of).orElseGet(() -> seedsOf(scenario.name())).stream()
                 .map(seed -> new Run(seed, stored.orElseGet(() -> draw(scenario, seed))));
         return playAll(new Check<>(scenario.name(), scenario, timings), runs.toList());
-    }
-
-    /**
-     * The same as {@link #play(ChaosScenario)}.
-     *
-     * @deprecated use {@link #play(ChaosScenario)}
-     */
-    @Deprecated(since = "0.1.0")
-    public ChaosReport play(Workload<?> workload) {
-        return play(workload.scenario());
     }
 
     private record Run(long seed, Schedule schedule) {}

@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 /**
  * The result of a successful chaos test: how much was tested, and which combinations of faults and writes did not occur.
  *
- * @param workload the scenario's name
+ * @param scenario the scenario's name
  * @param seeds how many seeds were run
- * @param times how often each fault and each edit was planned. Programs rely on its keys, so a renamed fault has its
- *     former name
+ * @param times how often each fault and each edit was planned. A fault with two names has the one that
+ *     schedules store
  * @param table fault coverage: how often each fault was injected, and how often the operator attempted which kind of write
  *     during which fault or edit. Its first line has the sums of planned and injected faults, and its last line says
  *     what was not checked
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param realTime the time that all runs took
  */
 public record ChaosReport(
-        String workload,
+        String scenario,
         int seeds,
         Map<String, Integer> times,
         String table,
@@ -36,22 +36,6 @@ public record ChaosReport(
     public ChaosReport {
         times = Map.copyOf(times);
         missing = List.copyOf(missing);
-    }
-
-    /** The scenario's name. */
-    public String scenario() {
-        return workload;
-    }
-
-    /**
-     * The earlier name of {@link #scenario}.
-     *
-     * @deprecated use {@link #scenario}
-     */
-    @Deprecated(since = "0.1.0")
-    @Override
-    public String workload() {
-        return workload;
     }
 
     /** The last line of a table. */
@@ -72,7 +56,7 @@ public record ChaosReport(
         return String.format(
                 "%-34s %5d seeds, 0 failures, each at least %d simulated minutes; %.1f simulated hours in %.1f s"
                         + " (%.1f hours a second on %d cores); %s; %s%s",
-                workload,
+                scenario,
                 seeds,
                 shortest.toMinutes(),
                 hours,

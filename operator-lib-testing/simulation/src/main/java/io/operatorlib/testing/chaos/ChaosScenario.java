@@ -44,7 +44,7 @@ import org.immutables.value.Value;
  *         .given(WEBSITE, "hello", new WebsiteSpec("Hello", "It works."))
  *         .edit("another title", WEBSITE, "hello", spec -> new WebsiteSpec("Good morning", spec.page()))
  *         .eventually("the page exists", cluster -> cluster.get(V1ConfigMap.class, "hello-page").isPresent());
- * return Checks.V0_6.tests(scenario);
+ * return Checks.tests(scenario);
  * }</pre>
  *
  * <p>Every scenario has common faults, such as a crash of the operator. Add your own with {@link #fault(Fault)}.
@@ -64,7 +64,7 @@ public final class ChaosScenario<W> {
     record Named<T>(String name, T value) {}
 
     /** The arguments of {@link #exempt}. */
-    record Exemption(RuleName rule, String subject, String reason) {}
+    record Exemption(CheckName rule, String subject, String reason) {}
 
     private final ImmutableParts<W> parts;
 
@@ -207,17 +207,17 @@ public final class ChaosScenario<W> {
 
     /**
      * Creates objects at the beginning of each run, each as soon as the API server serves its kind. An unknown field
-     * in YAML or in a file is refused, as by kubectl.
+     * is refused, as by kubectl.
      *
      * @param manifest YAML documents or JSON, with {@code apiVersion} and {@code kind}; the default namespace is {@code default}
      */
     public ChaosScenario<W> given(String manifest) {
-        return createAll(Manifests.parse(manifest), !Manifests.isJson(manifest));
+        return createAll(Manifests.parse(manifest), /* strict= */ true);
     }
 
     /** The same for the objects in a file, such as an example or another project's CRDs. */
     public ChaosScenario<W> given(Path file) {
-        return createAll(Manifests.read(file), true);
+        return createAll(Manifests.read(file), /* strict= */ true);
     }
 
     /**
@@ -226,7 +226,7 @@ public final class ChaosScenario<W> {
      * @param name {@code "name"} or {@code "namespace/name"}
      */
     public <S> ChaosScenario<W> given(Kind<S, ?> kind, String name, S spec) {
-        return createAll(List.of(Manifests.of(kind, name, spec)), false);
+        return createAll(List.of(Manifests.of(kind, name, spec)), /* strict= */ false);
     }
 
     private ChaosScenario<W> createAll(List<JsonObject> objects, boolean strict) {
@@ -398,9 +398,7 @@ public final class ChaosScenario<W> {
      * @param reason why the operator need not pass it; the log repeats it
      */
     public ChaosScenario<W> withoutCheck(String check, String reason) {
-        var all = new ArrayList<Enum<?>>(List.of(CheckName.values()));
-        all.addAll(List.of(RuleName.values()));
-        return switchOff(findByName(check, "check", all), "check", reason);
+        return switchOff(findByName(check, "check", List.of(CheckName.values())), "check", reason);
     }
 
     /**
@@ -418,20 +416,16 @@ public final class ChaosScenario<W> {
         if (reason.isBlank()) {
             throw new IllegalArgumentException("give the reason why " + subject + " is exempt from " + rule);
         }
-        var exemption = new Exemption(findByName(rule, "rule", List.of(RuleName.values())), subject, reason);
+        List<CheckName> rules = Stream.of(CheckName.values()).filter(CheckName::isRule).toList();
+        var exemption = new Exemption(findByName(rule, "rule", rules), subject, reason);
         return new ChaosScenario<>(parts.withExemptions(plus(parts.exemptions(), exemption)));
     }
 
-    private static <E> E findByName(String name, String noun, List<E> all) {
-        var later = new ArrayList<>(List.of(RuleName.values()));
-        later.removeAll(RuleName.listIn(CheckSet.V0_5));
-        var earlier = new ArrayList<Object>(all);
-        earlier.removeAll(later);
+    private static CheckName findByName(String name, String noun, List<CheckName> all) {
         return all.stream()
                 .filter(one -> one.toString().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only "
-                        + earlier + ", and since Checks.V0_6 " + later));
+                .orElseThrow(() -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only " + all));
     }
 
     /**
@@ -507,7 +501,7 @@ public final class ChaosScenario<W> {
         return new ChaosScenario<>(parts.withWholeLife(life));
     }
 
-    List<Exemption> exemptions(RuleName rule) {
+    List<Exemption> exemptions(CheckName rule) {
         return parts.exemptions().stream().filter(one -> one.rule() == rule).toList();
     }
 

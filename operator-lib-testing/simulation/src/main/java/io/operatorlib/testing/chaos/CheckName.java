@@ -6,8 +6,28 @@ import io.operatorlib.testing.internal.InjectionRuns;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The checks of {@link Checks#V0_4}, the cheap ones first. Users write their names, so these never change. */
+/**
+ * All {@link Checks}, the cheap ones first. Users write their names, so these never change.
+ *
+ * <p>The list begins with the <em>rules</em>. A rule judges a single run by what Kubernetes would do with its objects, and a
+ * scenario can {@linkplain ChaosScenario#exempt exempt} one object from it.
+ */
 enum CheckName {
+    LOST_VALUES,
+    LINKS,
+    START_ORDER,
+    IGNORED_FIELDS,
+    IMMUTABLE_FIELDS,
+    ENDPOINTS,
+    MOUNTED_FILES,
+    LOST_STATUS,
+    REGENERATED_SECRETS,
+    BUSY_OBJECTS,
+    REPEATED_EDITS,
+    MISSING_REFERENCES,
+    FAILED_JOBS,
+    DELETED_JOBS,
+
     CONVERSIONS,
     WIRING,
     LATE_REFERENCES,
@@ -26,6 +46,10 @@ enum CheckName {
     MISSED_EVENTS,
     OVERTAKING_EDITS,
     RANDOM_FAULTS;
+
+    boolean isRule() {
+        return compareTo(DELETED_JOBS) <= 0;
+    }
 
     /** The check whose failure has printed the replay option of this JVM; empty if there is none for the scenario. */
     static Optional<CheckName> findReplayed(String scenario) {

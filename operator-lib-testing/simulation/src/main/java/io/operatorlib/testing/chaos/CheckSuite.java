@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
-import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.ReplayCommand;
 import io.operatorlib.testing.internal.checks.ExternalDrift;
@@ -15,9 +14,21 @@ import io.operatorlib.testing.internal.checks.References;
 import io.operatorlib.testing.internal.checks.SpecEdits;
 import io.operatorlib.testing.internal.checks.Wiring;
 import io.operatorlib.testing.internal.neighbours.Deletions;
+import io.operatorlib.testing.internal.rules.BusyObjects;
 import io.operatorlib.testing.internal.rules.Edits;
+import io.operatorlib.testing.internal.rules.Endpoints;
+import io.operatorlib.testing.internal.rules.IgnoredFields;
+import io.operatorlib.testing.internal.rules.ImmutableFields;
+import io.operatorlib.testing.internal.rules.InterruptedJobs;
 import io.operatorlib.testing.internal.rules.Judge;
-import io.operatorlib.testing.internal.trials.Dependencies;
+import io.operatorlib.testing.internal.rules.Links;
+import io.operatorlib.testing.internal.rules.LostStatus;
+import io.operatorlib.testing.internal.rules.LostValues;
+import io.operatorlib.testing.internal.rules.MissingReferences;
+import io.operatorlib.testing.internal.rules.MountedFiles;
+import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
+import io.operatorlib.testing.internal.rules.RepeatedEdits;
+import io.operatorlib.testing.internal.rules.StartOrder;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import io.operatorlib.testing.internal.users.ChangedVariables;
@@ -32,6 +43,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Derives each of the {@link Checks} from the undisturbed run of one scenario. */
 final class CheckSuite<W> {
     private static final String NO_REFERENCE = "the operator reads no other object of the setup";
+    private static final String NO_JOB = "the setup and the edits start no Job, or no pod runs; add SimulatedWorkloads";
     private static final String NO_FRESH_START =
             "the setup or an edit needs the operator, or the fixture creates the resources";
 
@@ -52,66 +64,23 @@ final class CheckSuite<W> {
     private final ChaosScenario<W> plain;
     private final Chaos chaos;
 
-    /** Whether the checks have what {@link Checks#V0_5} adds to them. */
-    private final boolean strict;
-
     private final WholeLife<W> life;
     private final ChaosScenario<W> scenario;
     private final Supplier<Edits> judgedEdits;
 
-    CheckSuite(ChaosScenario<W> given, Chaos settings, CheckSet set) {
-        this.strict = set.includes(CheckSet.V0_5);
-        ChaosScenario<W> former = strict ? makeStrict(given) : given;
-        this.plain = (set.includes(CheckSet.V0_6) ? makeStricter(former) : former).afterFixture((sim, cluster) -> {
-            cluster.collectGarbage();
-            SimInternals.Unstable.external(sim).followCalls();
-        });
-        this.chaos = settings.withSettledEdits();
+    CheckSuite(ChaosScenario<W> given, Chaos settings) {
+        this.plain = given.beforeFixture(sim -> SimInternals.Unstable.external(sim).followCalls())
+                .afterFixture((sim, cluster) -> cluster.collectGarbage());
+        this.chaos = settings;
         this.life = new WholeLife<>(
                 plain, chaos.trials(plain, TrialSet.ofUndisturbedRun()).survey());
         this.scenario = life.scenario();
         this.judgedEdits = Suppliers.memoize(() -> new Edits(life.survey()));
     }
 
-    /** {@code SimulatedWorkloads} in a fixture runs DaemonSets only if it knows that the run belongs to the checks. */
-    private static <W> ChaosScenario<W> makeStrict(ChaosScenario<W> given) {
-        return given.beforeFixture(sim -> {
-                    SimInternals.Unstable.external(sim).followCalls();
-                    SimInternals.Unstable.makeStrict(sim);
-                })
-                .afterFixture((sim, cluster) -> cluster.server().makeStrict());
-    }
-
-    private static <W> ChaosScenario<W> makeStricter(ChaosScenario<W> given) {
-        return given.beforeFixture(sim -> SimInternals.Unstable.journal(sim).countAllActions())
-                .afterFixture((sim, cluster) -> ApiServerInternals.checkIngressClasses(cluster.server()));
-    }
-
     /** The built-in resources that the operator writes, and of which the API server validates only the metadata. */
     List<String> listUnvalidated() {
         return life.survey().unvalidated();
-    }
-
-    Prepared prepare(RuleName rule) {
-        Optional<String> switchedOff = scenario.whyWithout(rule);
-        if (switchedOff.isPresent()) {
-            return new Omitted("switched off: " + switchedOff.get());
-        }
-        List<ChaosScenario.Exemption> exemptions = scenario.exemptions(rule);
-        var judge = new Judge(
-                rule.toString(),
-                exemptions.stream().map(ChaosScenario.Exemption::subject).toList());
-        return addRemark(
-                prepareTrials(rule, survey -> rule.deriveTrials(survey, judgedEdits.get(), judge), rule.whyNone),
-                exemptions.stream()
-                        .map(one -> "; exempt: " + one.subject() + " (" + one.reason() + ")")
-                        .collect(Collectors.joining()));
-    }
-
-    private static Prepared addRemark(Prepared check, String remark) {
-        return check instanceof Applies applies
-                ? new Applies(() -> applies.test().get() + remark)
-                : check;
     }
 
     Prepared prepare(CheckName name) {
@@ -120,7 +89,22 @@ final class CheckSuite<W> {
             return new Omitted("switched off: " + switchedOff.get());
         }
         int edits = scenario.editNames().size();
+        Survey survey = life.survey();
         return switch (name) {
+            case LOST_VALUES -> prepareRule(name, LostValues::trials, "it applies to every scenario");
+            case LINKS -> prepareRule(name, judge -> Links.trials(survey, judge), "the operator makes no Ingress and no disruption budget");
+            case START_ORDER -> prepareRule(name, judge -> StartOrder.trials(survey, judge), "no pod runs; add SimulatedWorkloads");
+            case IGNORED_FIELDS -> prepareRule(name, judge -> IgnoredFields.trials(judgedEdits.get(), judge), "the spec has no fields");
+            case IMMUTABLE_FIELDS -> prepareRule(name, judge -> ImmutableFields.trials(judgedEdits.get(), judge), "it needs a child, and a field or an edit");
+            case ENDPOINTS -> prepareRule(name, judge -> Endpoints.trials(judgedEdits.get(), judge), "it needs a Service, a workload, and a field or an edit");
+            case MOUNTED_FILES -> prepareRule(name, judge -> MountedFiles.trials(judgedEdits.get(), judge), "it needs a mounted ConfigMap or Secret, and a field or an edit");
+            case LOST_STATUS -> prepareRule(name, judge -> LostStatus.trials(survey, judge), "the operator runs no Job and no action");
+            case REGENERATED_SECRETS -> prepareRule(name, judge -> RegeneratedSecrets.trials(survey, judge), "the operator makes no Secret for a pod or an external system");
+            case BUSY_OBJECTS -> prepareRule(name, judge -> BusyObjects.trials(survey, judge), "it needs SimulatedKind.busyFor");
+            case REPEATED_EDITS -> prepareRule(name, judge -> RepeatedEdits.trials(survey, judge), "it needs an object that AdmissionWebhook.edits changes");
+            case MISSING_REFERENCES -> prepareRule(name, judge -> MissingReferences.trials(survey, judge), NO_REFERENCE);
+            case FAILED_JOBS -> prepareRule(name, judge -> InterruptedJobs.failing(survey, judge), NO_JOB);
+            case DELETED_JOBS -> prepareRule(name, judge -> InterruptedJobs.deleted(survey, judge), NO_JOB);
             case CONVERSIONS -> prepareConversions();
             case WIRING -> prepareTrials(name, Wiring::trials, "the operator makes no workload");
             case LATE_REFERENCES -> prepareTrials(name, References::late, NO_REFERENCE);
@@ -166,35 +150,48 @@ final class CheckSuite<W> {
         };
     }
 
+    private Prepared prepareRule(CheckName rule, Function<Judge, List<Trial>> source, String whyNone) {
+        List<ChaosScenario.Exemption> exemptions = scenario.exemptions(rule);
+        var judge = new Judge(
+                rule.toString(),
+                exemptions.stream().map(ChaosScenario.Exemption::subject).toList());
+        return addRemark(
+                prepareTrials(rule, any -> source.apply(judge), whyNone),
+                exemptions.stream()
+                        .map(one -> "; exempt: " + one.subject() + " (" + one.reason() + ")")
+                        .collect(Collectors.joining()));
+    }
+
+    private static Prepared addRemark(Prepared check, String remark) {
+        return check instanceof Applies applies
+                ? new Applies(() -> applies.test().get() + remark)
+                : check;
+    }
+
     private List<Trial> deriveEarlyDeletions(Survey survey) {
         var trials = new ArrayList<>(Deletions.early(survey));
-        if (strict && survey.hasCleanup()) {
+        if (survey.hasCleanup()) {
             trials.addAll(life.deletion().findFullest().trials(survey));
         }
         return trials;
     }
 
     private List<Trial> deriveOutages(Survey survey) {
-        Dependencies needs = survey.dependencies();
         return Outages.trials(
-                survey, life.deletion().countExternalWrites(), strict ? needs.asksExternal() : needs.readsExternal());
-    }
-
-    private boolean isSampled() {
-        return strict && !chaos.hasChosenRuns();
+                survey, life.deletion().countExternalWrites(), survey.dependencies().asksExternal());
     }
 
     private Prepared prepareMissedEvents() {
-        return isSampled()
-                ? markSample(new Applies(() -> summarize(chaos.sampleMissedEvents(scenario, MISSED_EVENTS))))
-                : new Applies(() -> summarize(chaos.missedEvents(scenario)));
+        return chaos.hasChosenRuns()
+                ? new Applies(() -> summarize(chaos.missedEvents(scenario)))
+                : markSample(new Applies(() -> summarize(chaos.sampleMissedEvents(scenario, MISSED_EVENTS))));
     }
 
     private Prepared prepareOvertakingEdits() {
-        return isSampled()
-                ? markSample(report(() -> chaos.playOvertakingEdits(
-                        scenario, all -> EditSchedules.sample(scenario, all, OVERTAKING_RUNS))))
-                : report(() -> chaos.playOvertakingEdits(scenario, all -> all));
+        return chaos.hasChosenRuns()
+                ? report(() -> chaos.playOvertakingEdits(scenario, all -> all))
+                : markSample(report(() -> chaos.playOvertakingEdits(
+                        scenario, all -> EditSchedules.sample(scenario, all, OVERTAKING_RUNS))));
     }
 
     private static Prepared markSample(Prepared check) {
@@ -220,7 +217,7 @@ final class CheckSuite<W> {
                 : report(() -> chaos.playEach(edits.check(), () -> valid));
     }
 
-    private Prepared prepareTrials(Enum<?> name, Function<Survey, List<Trial>> source, String whyNone) {
+    private Prepared prepareTrials(CheckName name, Function<Survey, List<Trial>> source, String whyNone) {
         List<Trial> trials = source.apply(life.survey());
         return trials.isEmpty()
                 ? new Omitted(whyNone)

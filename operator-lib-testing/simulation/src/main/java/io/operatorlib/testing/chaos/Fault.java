@@ -244,16 +244,6 @@ public record Fault<W>(
     }
 
     /**
-     * The same as {@link #destructive}.
-     *
-     * @deprecated use {@link #destructive}
-     */
-    @Deprecated(since = "0.1.0")
-    public Fault<W> destroying() {
-        return destructive();
-    }
-
-    /**
      * This fault, with a kind of write that the operator cannot make while the fault lasts. {@link ChaosReport#missing}
      * then does not list the two as a combination that was never tested.
      *
@@ -265,16 +255,6 @@ public record Fault<W>(
         var all = new TreeMap<>(never);
         all.put(writes, why);
         return new Fault<>(name, kind, lasting, destroys, all, harm);
-    }
-
-    /**
-     * The same as {@link #excludes}.
-     *
-     * @deprecated use {@link #excludes}
-     */
-    @Deprecated(since = "0.1.0")
-    public Fault<W> never(String effects, String why) {
-        return excludes(effects, why);
     }
 
     /** Why the operator cannot make a write of this kind during the fault; empty if it can. */

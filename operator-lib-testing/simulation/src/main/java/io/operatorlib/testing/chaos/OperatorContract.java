@@ -44,19 +44,7 @@ public abstract class OperatorContract<W> {
     private static final Set<String> OWNERLESS = Set.of("customresourcedefinitions", "events", "leases");
 
     /** The operator, a resource of its own kind, edits of that resource, and what must be true in the end. */
-    protected ChaosScenario<W> scenario() {
-        return workload().scenario();
-    }
-
-    /**
-     * The earlier name of {@link #scenario}.
-     *
-     * @deprecated override {@link #scenario}
-     */
-    @Deprecated(since = "0.1.0")
-    protected Workload<W> workload() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not override scenario()");
-    }
+    protected abstract ChaosScenario<W> scenario();
 
     /** The operator's install manifest: a file of YAML documents. */
     protected Optional<Path> installManifest() {
@@ -73,17 +61,7 @@ public abstract class OperatorContract<W> {
      * more than {@link #scenario} has, for example a webhook.
      */
     protected ChaosScenario<W> conversionScenario() {
-        return converting().scenario();
-    }
-
-    /**
-     * The earlier name of {@link #conversionScenario}.
-     *
-     * @deprecated override {@link #conversionScenario}
-     */
-    @Deprecated(since = "0.1.0")
-    protected Workload<W> converting() {
-        return new Workload<>(scenario());
+        return scenario();
     }
 
     /**

@@ -137,10 +137,10 @@ final class ScenarioRun<W> implements AutoCloseable {
     }
 
     /** Makes each of the scenario's edits once, in a simulation that injects one fault, and compares the result. */
-    void playEdits(Sim sim, Check<W> check, boolean settled) {
+    void playEdits(Sim sim, Check<W> check) {
         EndState end;
         try {
-            end = settled ? playComparedEdits(sim, check) : playEdits(sim, scenario.editNames());
+            end = playComparedEdits(sim, check);
         } catch (SimulationFailure e) {
             String difference = e.invariant().equals(Invariants.CONVERGES) ? difference(check) : "";
             if (difference.isEmpty()) {

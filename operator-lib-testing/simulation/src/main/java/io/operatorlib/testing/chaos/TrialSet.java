@@ -70,11 +70,11 @@ record TrialSet(
     }
 
     /** The trials of one of the {@link Checks}. */
-    static TrialSet of(Enum<?> check, List<Trial> trials) {
+    static TrialSet of(CheckName check, List<Trial> trials) {
         return new TrialSet(
                 "disturbance",
                 "in",
-                (check instanceof RuleName ? "if the whole rule does not fit your operator" : "if that is intended")
+                (check.isRule() ? "if the whole rule does not fit your operator" : "if that is intended")
                         + ", say why with ChaosScenario.withoutCheck(\"" + check + "\", reason)",
                 Duration.ZERO,
                 survey -> Optional.empty(),

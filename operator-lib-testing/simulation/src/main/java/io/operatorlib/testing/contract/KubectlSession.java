@@ -20,14 +20,6 @@ import java.util.regex.Pattern;
  * @hidden
  */
 public record KubectlSession(String head, List<Step> steps) {
-    /**
-     * The version of kubectl that printed the sessions of release 0.2.0.
-     *
-     * @deprecated a compiler copies a constant, so it cannot follow the recordings: use {@link #kubectlVersion()}
-     */
-    @Deprecated(since = "0.3.0")
-    public static final String KUBECTL = "v1.34.";
-
     /** The name of the session that needs only an API server. */
     public static final String SERVER = "server";
 

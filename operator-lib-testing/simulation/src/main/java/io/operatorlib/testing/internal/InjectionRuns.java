@@ -133,7 +133,7 @@ public final class InjectionRuns {
                     .toList());
         }
         var failures = playAlone(sharesRuns() ? playShared(points) : points, moments.all());
-        return FaultReports.of(
+        var results = new InjectionResults(
                 name,
                 seed,
                 what,
@@ -144,6 +144,9 @@ public final class InjectionRuns {
                 steps.get(),
                 Duration.ofNanos(virtualNanos.get()),
                 Duration.ofNanos(System.nanoTime() - begin));
+        FaultReport report = SimInternals.Unstable.createReport(results);
+        UnreadReports.add(report);
+        return report;
     }
 
     /** Whether a system property selects the injection points, in place of the test's own sample. */
@@ -213,7 +216,7 @@ public final class InjectionRuns {
             var failure = play(threads, Optional.of(point), Map.of(), sim -> {});
             if (failure.isPresent()) {
                 String moment = faultFreeJournal.generated().conceal(moments.get(point.number() - 1));
-                failures.add(FaultReports.failure(point, moment, failure.get()));
+                failures.add(new FaultReport.Failure(point, moment, failure.get()));
             }
             return failure.isEmpty();
         });

@@ -80,8 +80,6 @@ public final class Journal {
 
     private final GeneratedValues generated = new GeneratedValues();
     private final OperatorErrors errors = new OperatorErrors(generated);
-    private boolean countsAllActions;
-
     /** What the operator has thrown, and what was refused. */
     public OperatorErrors errors() {
         return errors;
@@ -122,17 +120,12 @@ public final class Journal {
         running.remove(resource);
         if (step.startsWith(FailureCauses.PERFORM)) {
             actions.add(step);
-            if (countsAllActions && !step.equals(FailureCauses.PERFORM + RecordChanges.NAME)) {
+            if (!step.equals(FailureCauses.PERFORM + RecordChanges.NAME)) {
                 var action = new Entry(0, Type.EXTERNAL, shorten(step));
                 running.put(resource, action);
                 calls.add(action);
             }
         }
-    }
-
-    /** Lets {@link #listCalls} have actions beside the calls to external systems. */
-    public void countAllActions() {
-        countsAllActions = true;
     }
 
     /** The external actions that plans have begun so far, whatever their handlers have called. */
@@ -152,19 +145,13 @@ public final class Journal {
 
     /**
      * The successful calls to external systems so far. A handler can run a command, or call a fake without telling the simulation, so an
-     * action without such a call counts too. Without {@link #countAllActions}, it counts only if the operator has made no call at all.
+     * action without such a call counts too.
      */
     public List<String> listCalls() {
-        List<String> made = calls.stream()
+        return calls.stream()
                 .filter(entry -> entry.problem.isEmpty())
                 .map(entry -> generated.conceal(entry.what))
                 .toList();
-        return made.isEmpty() && !countsAllActions ? actions() : made;
-    }
-
-    /** Whether {@link #listCalls} has only actions, and would drop them at the first call to an external system. */
-    public boolean hasOnlyActions() {
-        return !countsAllActions && calls.stream().noneMatch(entry -> entry.problem.isEmpty());
     }
 
     /** The most frequent effects after that many, with their numbers. */

@@ -54,11 +54,6 @@ public final class Manifests {
         return objects;
     }
 
-    /** Tells whether a text is one JSON object, whose unknown fields are dropped: tests for earlier releases rely on that. */
-    public static boolean isJson(String text) {
-        return parseLenientJson(text).isPresent();
-    }
-
     /** Gson accepts texts that mean something else in YAML, such as <code>{a:1}</code>, and tests rely on that. */
     private static Optional<JsonObject> parseLenientJson(String text) {
         try {

@@ -18,7 +18,7 @@ public final class UnreadReports {
 
     static void add(FaultReport report) {
         List<FaultReport> reports = OF_TEST.get();
-        if (reports != null && !SimInternals.Unstable.findings(report).isEmpty()) {
+        if (reports != null && SimInternals.Unstable.hasUnreadFailures(report)) {
             reports.add(report);
         }
     }
@@ -35,7 +35,7 @@ public final class UnreadReports {
         }
         try {
             reports.stream()
-                    .filter(report -> !SimInternals.Unstable.findings(report).isRead())
+                    .filter(SimInternals.Unstable::hasUnreadFailures)
                     .forEach(FaultReport::orThrow);
         } catch (SimulationFailure e) {
             throw new SimulationFailure(

@@ -5,7 +5,6 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Kind;
@@ -71,7 +70,6 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
     private Operator operator() {
         var options = ControllerOptions.of(ACCOUNT);
         return Operator.named("accounts")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(ACCOUNT))
                 .controller(Controller.of(ACCOUNT)
                         .owns(V1ConfigMap.class)

@@ -3,7 +3,6 @@ package io.operatorlib.testing.chaos;
 import com.google.gson.JsonElement;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -238,7 +237,6 @@ record BuggyOperator(String name, boolean repaired, Body reconciler) {
 
     private Operator operator() {
         return Operator.named("zoo")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(ROOM))
                 .controller(Controller.of(ROOM).owns(V1ConfigMap.class).reconcile(reconciler.of(repaired)));
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -190,7 +189,6 @@ class ChecksTest {
         return ChaosScenario.ofOperator(
                         "copy",
                         () -> Operator.named("copy")
-                                .defaults(Defaults.V0_6)
                                 .crd(Crd.hub(Topics.TOPIC))
                                 .controller(controller))
                 .given("""

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ResourceQuota;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
@@ -41,7 +40,6 @@ class DefaultSampleTest {
                                     .metadata(seen.childMeta("client").labels(labels)));
                 });
         return Operator.named("quotas")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(Topics.TOPIC))
                 .controller(controller);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -75,7 +74,6 @@ class MissedEventsTest {
             Function<RandomGenerator, Reconciler<RoomSpec, RoomStatus>> reconciler) {
         return ChaosScenario.of(name, ports -> {
                     var unused = Operator.named("zoo")
-                            .defaults(Defaults.V0_6)
                             .crd(Crd.hub(BuggyOperator.ROOM))
                             .controller(Controller.of(BuggyOperator.ROOM)
                                     .owns(V1ConfigMap.class)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -41,7 +40,6 @@ final class Shops {
 
     static Program program(Function<SimPorts, Controller<Spec, Status>> controller) {
         return ports -> Operator.named("shops")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(KIND))
                 .controller(controller.apply(ports))
                 .start(ports.environment());

@@ -4,7 +4,6 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Kind;
@@ -93,7 +92,6 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
     private Operator operator() {
         var created = new HashSet<String>();
         return Operator.named("topics")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(TOPIC))
                 .controller(Controller.of(TOPIC)
                         .owns(V1ConfigMap.class)

@@ -15,7 +15,6 @@ import io.operatorlib.crashtest.internal.search.Search;
 import io.operatorlib.crashtest.internal.search.Trial;
 import io.operatorlib.crashtest.internal.upgrade.Upgrade;
 import io.operatorlib.crashtest.internal.upgrade.UpgradeResults;
-import io.operatorlib.internal.compat.Rules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -98,11 +97,6 @@ public final class CrashTest {
     }
 
     private int test(Options options, List<String> arguments) throws IOException, InterruptedException {
-        try {
-            Rules.ofProcess(); // a typo ends the test before its first run
-        } catch (IllegalArgumentException e) {
-            return fail(String.valueOf(e.getMessage()));
-        }
         JsonObject settings = options.merge();
         var reader = new ScenarioReader(settings, options.directory(), System.getenv());
         boolean strict = reader.strict();

@@ -181,7 +181,6 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
         List<Activity> runs =
                 results.baseline().runs().stream().map(RunResult::activity).toList();
         var lines = new LinkedHashSet<String>();
-        results.baseline().warning().ifPresent(warning -> lines.add("Warning: " + warning));
         runs.forEach(run ->
                 run.unsupported().forEach(request -> lines.add("Not supported by the test cluster: " + request)));
         runs.forEach(

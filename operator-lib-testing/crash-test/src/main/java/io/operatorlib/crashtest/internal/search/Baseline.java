@@ -10,8 +10,6 @@ import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.crashtest.internal.scenario.Write;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Durations;
 import io.operatorlib.testing.internal.state.Expectation;
 import io.operatorlib.testing.internal.state.Field;
@@ -140,16 +138,8 @@ public final class Baseline {
                     + String.join("\n  ", disagreements());
         }
         return finalFailure()
-                .filter(any -> !Rules.ofProcess().keeps(FormerBehavior.FINAL_FAILURE_IS_A_WARNING))
                 .map(failure -> failure + Logs.excerpt(shown.activity().log()))
                 .orElseGet(this::unexplainedRefusal);
-    }
-
-    /** What would be an obstacle, but for the former behavior that the user has selected. */
-    public Optional<String> warning() {
-        return Rules.ofProcess().keeps(FormerBehavior.FINAL_FAILURE_IS_A_WARNING) && complete(shown())
-                ? finalFailure()
-                : Optional.empty();
     }
 
     private Optional<String> finalFailure() {

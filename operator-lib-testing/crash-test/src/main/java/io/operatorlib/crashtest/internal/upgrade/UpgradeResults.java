@@ -100,7 +100,7 @@ public record UpgradeResults(List<Failure> failures, List<String> accepted, Stri
     /** Why a run does not show that its release works. */
     private static Optional<String> findObstacle(String release, Scenario scenario, RunResult run) {
         var baseline = new Baseline(scenario, run);
-        String obstacle = baseline.warning().orElseGet(baseline::obstacle);
+        String obstacle = baseline.obstacle();
         if (run.obstacle().isEmpty()
                 && !run.crashLoop()
                 && run.writes().stream().allMatch(write -> write.step() == 0)) {

@@ -125,23 +125,22 @@ public final class ClusterControllers {
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 
-    /** Starts only the controllers of workloads, and one that reports their pods as ready or succeeded without a kubelet. */
-    public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler) {
-        return ofWorkloads(kubeApi, scheduler, pod -> false);
-    }
-
-    /** The same, but some pods are reported as failing. */
+    /**
+     * Starts only the controllers of workloads and of their autoscalers, and one that reports their pods as ready or succeeded
+     * without a kubelet.
+     *
+     * @param fails selects the pods that are reported as failing
+     */
     public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler, Predicate<V1PodSpec> fails) {
-        return createWorkloads(fails).start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler));
-    }
-
-    static Operator createWorkloads(Predicate<V1PodSpec> fails) {
         return beginManager()
                 .controller(ReplicaSets.controller().workers(1))
                 .controller(new Deployments().controller().workers(1))
                 .controller(new StatefulSets().controller().workers(1))
                 .controller(new Jobs().controller().workers(1))
-                .controller(PretendedPods.controller(fails).workers(1));
+                .controller(PretendedPods.controller(fails).workers(1))
+                .controller(new DaemonSets().controllerWithoutNodes().workers(1))
+                .controller(IdleAutoscalers.controller().workers(1))
+                .start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler));
     }
 
     /** Stops all of them, in that time at the most. */

@@ -1,8 +1,6 @@
 package io.operatorlib.testing.internal.checks;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
@@ -45,7 +43,7 @@ public final class ExposureCheck {
             });
         });
         sim.always(Invariants.NO_EXPOSED_VALUES, () -> {
-            if (!violations.isEmpty() && !Rules.ofProcess().keeps(FormerBehavior.GENERATED_VALUES_MAY_BE_COPIED)) {
+            if (!violations.isEmpty()) {
                 throw new AssertionError(
                         values.conceal(violations.get(0))
                                 + "\nadvice: refer to the Secret instead. If the value is not confidential, use ChaosScenario.ignoreField");

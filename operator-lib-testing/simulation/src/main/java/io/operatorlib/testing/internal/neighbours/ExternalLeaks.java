@@ -7,7 +7,6 @@ import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Stage;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Finds what a deletion leaves behind in external systems, which only the scenario's expectations can see.
@@ -22,7 +21,7 @@ final class ExternalLeaks {
     private final Stage stage;
     private final List<String> edits;
     private final List<ObjectKey> resources;
-    private final Supplier<List<String>> calls;
+    private final Journal journal;
     private final List<String> before;
     private final boolean hasFinalizer;
 
@@ -31,9 +30,8 @@ final class ExternalLeaks {
         this.stage = stage;
         this.edits = edits;
         this.resources = stage.history.resources();
-        Journal journal = SimInternals.Unstable.journal(stage.sim);
-        this.calls = journal.hasOnlyActions() ? journal::actions : journal::listCalls;
-        this.before = calls.get();
+        this.journal = SimInternals.Unstable.journal(stage.sim);
+        this.before = journal.listCalls();
         this.hasFinalizer = resources.stream()
                 .flatMap(id -> stage.history.get(id).stream())
                 .anyMatch(resource ->
@@ -55,7 +53,7 @@ final class ExternalLeaks {
         if (!excused.containsAll(unmet)) {
             stage.sim.pass(stage.scenario.convergence()); // a periodic cleanup needs no finalizer
         }
-        boolean cleaned = calls.get().size() > before.size();
+        boolean cleaned = journal.listCalls().size() > before.size();
         var left = stage.scenario.unmet().stream()
                 .filter(name -> !excused.contains(name))
                 .toList();
@@ -67,7 +65,7 @@ final class ExternalLeaks {
                         + "\nadvice: "
                         + (hasFinalizer
                                 ? "undo these calls before the finalizer is removed"
-                                : "no resource had a finalizer: undo these calls in Controller.cleanup, which needs no Plan.finalizer")
+                                : "no resource had a finalizer: undo these calls in Controller.cleanup")
                         + ". If something is meant to stay, let the expectation accept it");
         if (!cleaned) {
             stage.notChecked("whether the deletion undoes " + named + ", for which it made no external call");

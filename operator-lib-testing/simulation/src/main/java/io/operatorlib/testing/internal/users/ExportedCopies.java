@@ -117,7 +117,7 @@ public final class ExportedCopies {
                         + "\nan export carries labels, finalizers and the annotations "
                         + Json.object(stage.history.get(copy).orElseGet(JsonObject::new), "metadata", "annotations")
                                 .keySet()
-                        + "\nadvice: record work with Plan.remember or Plan.runOnce, under Defaults.V0_6"));
+                        + "\nadvice: record work with Plan.remember or Plan.runOnce"));
     }
 
     private static Optional<String> findReplaced(Stage stage, Phase before) {

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * <p><b>Flow.</b> The mutating webhooks change the object, one after the other → the server validates it → the validating
  * webhooks accept or refuse it.
  *
- * <p><b>Limits.</b> Only a strict server follows the reinvocation policy {@code IfNeeded}, and only after a change by another webhook. The
+ * <p><b>Limits.</b> A webhook with the reinvocation policy {@code IfNeeded} is called again only after a change by another webhook. The
  * deletion of a collection calls none. Only objects of custom kinds are converted to the version of a webhook.
  */
 final class Admission {
@@ -45,7 +45,7 @@ final class Admission {
 
     /** The request, and what is needed to ask about it. */
     private record Request(
-            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind, boolean reinvokes) {}
+            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {}
 
     private final Optional<Request> request;
     private final List<String> warnings = new ArrayList<>();
@@ -56,10 +56,10 @@ final class Admission {
 
     /** The admission of a request: {@link #NONE} where the cluster has no webhooks, or they must not be asked. */
     static Admission of(
-            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind, boolean reinvokes) {
+            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {
         boolean any = store.any(MUTATING + GROUP, "") || store.any(VALIDATING + GROUP, "");
         boolean asked = call.mutating() && any && !kind.group().equals(GROUP.substring(1));
-        return asked ? new Admission(Optional.of(new Request(store, client, caller, call, kind, reinvokes))) : NONE;
+        return asked ? new Admission(Optional.of(new Request(store, client, caller, call, kind))) : NONE;
     }
 
     /** Warnings of the webhooks, for the reply. */
@@ -89,8 +89,7 @@ final class Admission {
                     }
                     called.set(
                             i,
-                            request.orElseThrow().reinvokes()
-                                    && Json.string(webhook, "reinvocationPolicy")
+                            Json.string(webhook, "reinvocationPolicy")
                                             .equals("IfNeeded"));
                     now = changed;
                 }

@@ -3,7 +3,6 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
@@ -29,37 +28,24 @@ final class Strategies {
     private final Identities identities;
     private final ServiceAddresses addresses;
 
-    volatile boolean strict;
-
-    /** Whether a strict server also checks the class of an Ingress as Kubernetes does. */
-    volatile boolean checksIngressClasses;
-
     Strategies(Store store, Identities identities) {
         this.store = store;
         this.identities = identities;
         this.addresses = new ServiceAddresses(store);
     }
 
-    private boolean isValidatedIngress(ServedKind kind) {
-        return strict && kind.resource().equals("ingresses.networking.k8s.io");
-    }
-
-    /** A server that does not check the class of an Ingress takes an empty one as absent. */
-    JsonObject dropEmptyIngressClass(ServedKind kind, JsonObject object) {
-        JsonObject spec = Json.object(object, "spec");
-        boolean drops =
-                !checksIngressClasses && !kind.custom() && new JsonPrimitive("").equals(spec.get("ingressClassName"));
-        return drops ? Json.with(object, "spec", Json.with(spec, "ingressClassName", (JsonElement) null)) : object;
+    private static boolean isIngress(ServedKind kind) {
+        return kind.resource().equals("ingresses.networking.k8s.io");
     }
 
     boolean validates(ServedKind kind) {
-        return kind.custom() || isValidatedIngress(kind) || BuiltInValidation.covers(kind.kind());
+        return kind.custom() || isIngress(kind) || BuiltInValidation.covers(kind.kind());
     }
 
-    /** Adds the errors of the rules that a server has only on request. */
-    List<Cause> addOptionalCauses(ServedKind kind, JsonObject object, boolean isNew, List<Cause> causes) {
-        return isValidatedIngress(kind)
-                ? Stream.concat(causes.stream(), IngressRules.check(object, isNew && checksIngressClasses).stream())
+    /** Adds the errors of an Ingress. One of its rules holds only for a new object. */
+    List<Cause> addIngressCauses(ServedKind kind, JsonObject object, boolean isNew, List<Cause> causes) {
+        return isIngress(kind)
+                ? Stream.concat(causes.stream(), IngressRules.check(object, isNew).stream())
                         .toList()
                 : causes;
     }

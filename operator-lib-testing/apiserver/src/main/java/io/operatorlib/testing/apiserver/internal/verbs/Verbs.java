@@ -82,14 +82,6 @@ public final class Verbs {
         identities.derivesUids = derive;
     }
 
-    public void makeStrict() {
-        writes.strategies.strict = true;
-    }
-
-    public void checkIngressClasses() {
-        writes.strategies.checksIngressClasses = true;
-    }
-
     public boolean validates(ServedKind kind) {
         return writes.strategies.validates(kind);
     }
@@ -114,7 +106,7 @@ public final class Verbs {
         if (Reviews.isReview(kind)) {
             return reviews.create(caller, call, kind);
         }
-        Admission asked = Admission.of(store, webhooks, caller, call, kind, writes.strategies.strict);
+        Admission asked = Admission.of(store, webhooks, caller, call, kind);
         boolean grants = Escalations.concerns(caller, call);
         if (asked == Admission.NONE && !grants) {
             return dispatchVerb(caller, call, kind);

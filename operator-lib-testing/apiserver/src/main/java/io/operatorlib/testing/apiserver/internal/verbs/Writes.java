@@ -71,7 +71,7 @@ final class Writes {
     /** Creates an object that was parsed from a request. */
     Reply create(ServedKind kind, String namespace, JsonObject sent, Options options, Managers.Writer writer) {
         JsonObject complete = kind.rules()
-                .defaulted(BodyParser.inNamespace(kind, strategies.dropEmptyIngressClass(kind, sent), namespace));
+                .defaulted(BodyParser.inNamespace(kind, sent, namespace));
         // the writer does not own what a webhook adds
         JsonObject placed =
                 admission.mutated(ownership.track(kind, new JsonObject(), complete, writer), new JsonObject());
@@ -116,7 +116,7 @@ final class Writes {
         refuse(
                 kind,
                 object,
-                strategies.addOptionalCauses(
+                strategies.addIngressCauses(
                         kind, object, /* isNew= */ true, kind.rules().create(object)));
     }
 
@@ -172,7 +172,7 @@ final class Writes {
         if (put) {
             checkUid(kind, before, wanted);
         }
-        JsonObject complete = kind.rules().defaulted(Meta.kept(strategies.dropEmptyIngressClass(kind, wanted), before));
+        JsonObject complete = kind.rules().defaulted(Meta.kept(wanted, before));
         JsonObject owned = admission.mutated(ownership.track(kind, before, complete, writer), before);
         JsonObject next = strategies.updated(kind, call.subresource(), owned, before);
         guard.accept(next, before);
@@ -181,7 +181,7 @@ final class Writes {
             // a binding may change fields that an update may not
             case "binding" -> List.of();
             default ->
-                strategies.addOptionalCauses(
+                strategies.addIngressCauses(
                         kind, next, /* isNew= */ false, kind.rules().update(next, before));
         };
         refuse(kind, before, causes);

@@ -1,7 +1,6 @@
 package io.operatorlib.testing.cluster.controllers;
 
 import io.kubernetes.client.openapi.models.V1PodSpec;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
@@ -22,10 +21,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The controllers of a cluster at work, all under one name.
  *
- * <p>They run with {@link io.operatorlib.Defaults#V0_2}, because Kubernetes' controllers also reconcile deleted objects on which they
- * have no entry in {@code metadata.finalizers}: they empty a namespace, and report the pods of a workload during a foreground deletion.
+ * <p>Like Kubernetes' controllers, they also work on deleted objects on which they have no entry in {@code metadata.finalizers}: they
+ * empty a namespace, and report the pods of a workload during a foreground deletion.
  */
 public final class ClusterControllers {
+    private static final String NAME = "kube-controller-manager";
+
+    /** A fixed number, as in Kubernetes. Without one, a slow API server would get further requests from further threads. */
+    private static final int WORKERS = 4;
+
     /** Between two looks into a deleted namespace: short, because a test waits in real time. */
     private static final Duration NAMESPACE_TURN = Duration.ofMillis(300);
 
@@ -61,17 +65,17 @@ public final class ClusterControllers {
     public static ClusterControllers start(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
         var emptier = new NamespaceEmptier(new KubeClient(kubeApi), scheduler, around.kinds(), NAMESPACE_TURN);
         var namespaces = new Namespaces(emptier, around.caPem());
-        var operator = beginManager()
-                .controller(namespaces.controller())
-                .controller(ReplicaSets.controller())
-                .controller(new Deployments().controller())
-                .controller(new StatefulSets().controller())
-                .controller(new DaemonSets().controller())
-                .controller(new Jobs().controller())
-                .controller(new CronJobs().controller());
+        var operator = Operator.named(NAME)
+                .controller(namespaces.controller().workers(WORKERS))
+                .controller(ReplicaSets.controller().workers(WORKERS))
+                .controller(new Deployments().controller().workers(WORKERS))
+                .controller(new StatefulSets().controller().workers(WORKERS))
+                .controller(new DaemonSets().controller().workers(WORKERS))
+                .controller(new Jobs().controller().workers(WORKERS))
+                .controller(new CronJobs().controller().workers(WORKERS));
         operator = withStorage(operator, around)
-                .controller(ServiceEndpoints.controller())
-                .controller(DisruptionBudgets.controller());
+                .controller(ServiceEndpoints.controller().workers(WORKERS))
+                .controller(DisruptionBudgets.controller().workers(WORKERS));
         return new ClusterControllers(
                 operator.start(OperatorEnvironment.of(new TerminatingNamespaces(kubeApi), scheduler)),
                 new GarbageCollector(kubeApi, scheduler, around.kinds()),
@@ -84,7 +88,7 @@ public final class ClusterControllers {
      * simulations, in which each controller costs time.
      */
     public static ClusterControllers ofStorage(KubeApi kubeApi, Scheduler scheduler, Surroundings around) {
-        var operator = withStorage(beginManager(), around);
+        var operator = withStorage(Operator.named(NAME), around);
         return new ClusterControllers(
                 operator.start(OperatorEnvironment.of(kubeApi, scheduler)),
                 new GarbageCollector(kubeApi, scheduler, around.kinds()).deletingNamespaces(around.kinds()),
@@ -92,34 +96,29 @@ public final class ClusterControllers {
                 scheduler);
     }
 
-    /** The controllers were written for the rules of 0.2. Without the selection, each user's test would log a warning. */
-    private static Operator beginManager() {
-        return Operator.named("kube-controller-manager").defaults(Defaults.V0_2);
-    }
-
     private static Operator withStorage(Operator operator, Surroundings around) {
-        return operator.controller(new Claims(around.provisioner(), around.volumes()).controller())
-                .controller(new PersistentVolumes(around.provisioner(), around.deleter()).controller());
+        return operator.controller(new Claims(around.provisioner(), around.volumes()).controller().workers(WORKERS))
+                .controller(new PersistentVolumes(around.provisioner(), around.deleter()).controller().workers(WORKERS));
     }
 
     /** Starts only what tells how many pods may be evicted. */
     public static RunningOperator ofBudgets(KubeApi kubeApi, Scheduler scheduler) {
-        return beginManager()
-                .controller(DisruptionBudgets.controller())
+        return Operator.named(NAME)
+                .controller(DisruptionBudgets.controller().workers(WORKERS))
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 
     /** Starts only what runs pods to their end. */
     public static RunningOperator ofJobs(KubeApi kubeApi, Scheduler scheduler) {
-        return beginManager()
-                .controller(new Jobs().controller())
-                .controller(new CronJobs().controller())
+        return Operator.named(NAME)
+                .controller(new Jobs().controller().workers(WORKERS))
+                .controller(new CronJobs().controller().workers(WORKERS))
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
     }
 
     /** Starts only what creates the pods of Deployments. */
     public static RunningOperator ofDeployments(KubeApi kubeApi, Scheduler scheduler) {
-        return beginManager()
+        return Operator.named(NAME)
                 .controller(ReplicaSets.controller().workers(1))
                 .controller(new Deployments().controller().workers(1))
                 .start(OperatorEnvironment.of(kubeApi, scheduler));
@@ -132,7 +131,7 @@ public final class ClusterControllers {
      * @param fails selects the pods that are reported as failing
      */
     public static RunningOperator ofWorkloads(KubeApi kubeApi, Scheduler scheduler, Predicate<V1PodSpec> fails) {
-        return beginManager()
+        return Operator.named(NAME)
                 .controller(ReplicaSets.controller().workers(1))
                 .controller(new Deployments().controller().workers(1))
                 .controller(new StatefulSets().controller().workers(1))

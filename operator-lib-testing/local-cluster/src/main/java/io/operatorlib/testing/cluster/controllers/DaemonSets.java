@@ -11,6 +11,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
 import io.operatorlib.internal.json.Codec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,13 +34,14 @@ final class DaemonSets {
         return Controller.of(kind)
                 .owns(V1Pod.class)
                 .watches(V1Node.class, (set, node) -> true)
-                .reconcile(this::reconcile);
+                .whileDeleted(this::reconcile).reconcile(this::reconcile);
     }
 
     /** For a simulation, which has no nodes: each DaemonSet gets one pod, which is on no node. */
     Controller<V1DaemonSetSpec, V1DaemonSetStatus> controllerWithoutNodes() {
         Kind<V1DaemonSetSpec, V1DaemonSetStatus> kind = Kind.builtIn(V1DaemonSet.class);
-        return Controller.of(kind).owns(V1Pod.class).reconcile(seen -> placePods(seen, List.of("")));
+        Reconciler<V1DaemonSetSpec, V1DaemonSetStatus> reconciler = seen -> placePods(seen, List.of(""));
+        return Controller.of(kind).owns(V1Pod.class).whileDeleted(reconciler).reconcile(reconciler);
     }
 
     Plan<V1DaemonSetStatus> reconcile(Observed<V1DaemonSetSpec, V1DaemonSetStatus> seen) {

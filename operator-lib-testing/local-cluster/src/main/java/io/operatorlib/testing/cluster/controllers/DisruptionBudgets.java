@@ -25,6 +25,7 @@ final class DisruptionBudgets {
                         V1Pod.class,
                         (budget, pod) -> budget.meta().namespace().equals(Pods.namespace(pod))
                                 && Pods.selected(budget.spec().getSelector(), pod))
+                .whileDeleted(DisruptionBudgets::reconcile)
                 .reconcile(DisruptionBudgets::reconcile);
     }
 

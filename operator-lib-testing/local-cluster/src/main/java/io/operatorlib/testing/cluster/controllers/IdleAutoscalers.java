@@ -30,6 +30,7 @@ final class IdleAutoscalers {
         return Controller.of(kind)
                 .referencesLocal(V1Deployment.class, scaler -> findTarget(scaler.spec(), "Deployment"))
                 .referencesLocal(V1StatefulSet.class, scaler -> findTarget(scaler.spec(), "StatefulSet"))
+                .whileDeleted(IdleAutoscalers::reconcile)
                 .reconcile(IdleAutoscalers::reconcile);
     }
 

@@ -45,6 +45,8 @@ final class Namespaces {
                         Empty.class,
                         (action, seen, context) ->
                                 emptier.start(action.namespace(), seen.meta().uid()))
+                .whileDeleted(seen -> Plan.<V1NamespaceStatus>withoutStatus()
+                        .run(new Empty(seen.meta().name())))
                 .reconcile(this::reconcile);
     }
 
@@ -55,9 +57,6 @@ final class Namespaces {
 
     private Plan<V1NamespaceStatus> reconcile(Observed<V1NamespaceSpec, V1NamespaceStatus> seen) {
         Plan<V1NamespaceStatus> plan = Plan.withoutStatus();
-        if (seen.deleting()) {
-            return plan.run(new Empty(seen.meta().name()));
-        }
         String namespace = seen.meta().name();
         if (seen.watched(V1ServiceAccount.class).isEmpty()) {
             plan = plan.create(new V1ServiceAccount()

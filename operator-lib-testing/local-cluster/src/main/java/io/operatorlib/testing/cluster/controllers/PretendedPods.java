@@ -32,7 +32,7 @@ final class PretendedPods {
     }
 
     private static Plan<V1PodStatus> reconcile(Observed<V1PodSpec, V1PodStatus> seen, boolean fails) {
-        if (seen.deleting() || seen.spec().getNodeName() != null) {
+        if (seen.spec().getNodeName() != null) {
             return Plan.withoutStatus();
         }
         Instant started =

@@ -54,7 +54,7 @@ final class StatefulSets {
                                         .namespace()
                                         .equals(claim.getMetadata().getNamespace())
                                 && StatefulPods.isClaimOf(set.meta().name(), set.spec(), claim))
-                .reconcile(this::reconcile);
+                .whileDeleted(this::reconcile).reconcile(this::reconcile);
     }
 
     Plan<V1StatefulSetStatus> reconcile(Observed<V1StatefulSetSpec, V1StatefulSetStatus> seen) {

@@ -16,7 +16,6 @@ delete_old_reports() {
   ! is_selected checks || delete_in_modules 'target/surefire-reports/*Test.xml'
   ! is_selected simulations || delete_in_modules 'target/surefire-reports/*Test-large*'
   ! is_selected simulations || delete_in_modules 'target/surefire-reports/*Test-simulations*'
-  ! is_selected comparison || delete_in_modules "target/failsafe-reports/*.$COMPARISON.xml"
   ! is_selected integration || delete_in_modules 'target/failsafe-reports/*IT.xml'
   ! is_selected integration || delete_in_modules 'target/failsafe-reports/*Test.xml'
   ! is_selected e2e || delete_in_modules 'target/failsafe-reports/*E2E.xml'
@@ -55,13 +54,6 @@ run_checks() { build_and_test checks -Dfast; }
 run_verify() { build_and_test verify; }
 
 run_build() { mvn -B -ntp -Dfast -DskipTests package; }
-
-run_comparison() {
-  local options=("${ON_FINISHED_BUILD[@]}" -DtempDir=surefire-comparison -Dtest.run=comparison -DexcludedGroups=slow)
-  ! $quick || options+=(-Dcompatibility.programs.every=29) # a prime, so that no join or circumstance is always skipped
-  # --recompile judges classes as the build did, and so finds them all up to date
-  nice tools/test --recompile "$COMPARISON" "${options[@]}"
-}
 
 run_site() { nice tools/site build --compiled; }
 

@@ -3,11 +3,7 @@
 
 # The sources of the tests that any change can break: pages, recorded names, and rules for the code.
 REPOSITORY_CHECKS='/(repository|compatibility/gate|architecture)/[A-Za-z]*Test\.java$'
-REPOSITORY_CHECKS+='|(Pages?|Manual|TrapIndex|Architecture|Layers|DeprecatedTypes|InstallManifest|FrozenProgram)Test\.java$'
-
-COMPARISON=ReleasedBehaviourIT
-# A change of these files can change its result: the library, the kit, dependencies, manifests, and the comparison itself.
-COMPARED_FILES='^operator-lib(-testing/[^/]+)?/src/main/|(^|/)pom\.xml$|/deploy/|^tools/compatibility/'
+REPOSITORY_CHECKS+='|(Pages?|Manual|TrapIndex|Architecture|Layers|InstallManifest)Test\.java$'
 
 list_modules_of() { # list_modules_of "AREA..."
   local area
@@ -82,13 +78,12 @@ select_tests() { # select_tests "AREA...": without an area, all classes
   {
     echo '**/*$*' # the default of Surefire and Failsafe: nested classes
     to_class_patterns < "$logs/left-out.txt"
-    ! is_selected comparison || echo "**/$COMPARISON.java"
   } > "$logs/excludes.txt"
 }
 
 name_changed_slow_tests() { # name_changed_slow_tests CHANGED_FILES
   local source names=''
-  for source in $(list_changed_tests "$1" | grep -v "/$COMPARISON.java"); do
+  for source in $(list_changed_tests "$1"); do
     if ! is_abstract "$source" && { [ "$(find_tier "$source")" != unit ] || grep -qE '^ *@(LargeOnly|Slow)' "$source"; }; then
       names+=" $(basename "$source" .java)"
     fi

@@ -44,11 +44,7 @@ class GateScriptsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "MemberE2E, e2e, integration",
-        "ReleasedBehaviourIT, integration, comparison",
-        "ReleasedBehaviourIT -Dtest.run=comparison, comparison, integration"
-    })
+    @CsvSource({"MemberE2E, e2e, integration", "QueueIT, integration, e2e"})
     void aRunDeletesOnlyItsOwnEarlierSummary(String arguments, String own, String other) throws IOException {
         String prefix = "operator-lib/target/failsafe-reports/failsafe-summary-";
         checkout.write(prefix + own + ".xml", "failed");
@@ -84,7 +80,7 @@ class GateScriptsIT {
         checkout.write("etcd-operator/src/test/java/p/NewTest.java", "");
         checkout.write("etcd-operator/src/test/java/p/MemberE2E.java", "changed");
 
-        assertThat(run(0, ".ci/run quick")).contains("tools/test MemberE2E").doesNotContain("comparison");
+        assertThat(run(0, ".ci/run quick")).contains("tools/test MemberE2E");
         assertThat(checkout.read("target/ci/surefire-includes.txt").lines())
                 .containsExactlyInAnyOrder("p/LayersTest.java", "p/NewTest.java");
     }
@@ -102,14 +98,6 @@ class GateScriptsIT {
         assertThat(run(0, ".ci/run quick")).contains("tools/test MemberE2E");
         assertThat(checkout.read("target/ci/surefire-includes.txt").lines())
                 .containsExactlyInAnyOrder("p/LayersTest.java", "p/MemberTest.java");
-    }
-
-    @Test
-    void quickComparesWithTheReleaseAfterAChangeOfTheLibrary() throws IOException {
-        checkout.write("operator-lib/src/main/java/Queue.java", "");
-
-        assertThat(run(0, ".ci/run quick")).contains("comparison passed");
-        assertThat(run(1, "FAILING=ReleasedBehaviourIT .ci/run quick")).contains("comparison FAILED");
     }
 
     @Test
@@ -203,7 +191,7 @@ class GateScriptsIT {
     void theSlowTestsRunWithoutTheGate(String argument) throws IOException {
         pretendRootOnLinux();
 
-        assertThat(run(0, ".ci/run " + argument)).doesNotContain("verify", "comparison", "image");
+        assertThat(run(0, ".ci/run " + argument)).doesNotContain("verify", "image");
 
         assertThat(checkout.calls())
                 .contains("test-programs --all", "-Plarge", "-Pintegration -Dgroups=slow", "-Pe2e -Dgroups=slow");

@@ -87,9 +87,6 @@
     <resources-plugin.version>3.3.1</resources-plugin.version>
     <surefire.version>3.6.1</surefire.version>
 
-    <!-- a module of programs that use deprecated names sets it to -deprecation -->
-    <lint.deprecation>deprecation</lint.deprecation>
-
     <!-- public packages that only connect the test modules; tools/site leaves them out, too -->
     <javadoc.plumbing>*.apiserver.schema:*.apiserver.table:*.cluster.controllers:*.cluster.images:*.cluster.kubelet:*.testing.story</javadoc.plumbing>
 
@@ -220,7 +217,7 @@
               </path>
             </annotationProcessorPaths>
             <compilerArgs>
-              <arg>-Xlint:auxiliaryclass,cast,${lint.deprecation},dep-ann,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,try,unchecked,varargs</arg>
+              <arg>-Xlint:auxiliaryclass,cast,deprecation,dep-ann,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,try,unchecked,varargs</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
@@ -421,10 +418,6 @@
     <!-- Adds the classes named *IT: tests with real etcd, PostgreSQL, S3, kube-apiserver and other programs. -->
     <profile>
       <id>integration</id>
-      <properties>
-        <!-- two calls of Maven that run at once need different names -->
-        <test.run>integration</test.run>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -441,7 +434,7 @@
                   <includes>
                     <include>**/*IT.java</include>
                   </includes>
-                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-${test.run}.xml</summaryFile>
+                  <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-integration.xml</summaryFile>
                 </configuration>
               </execution>
             </executions>
@@ -635,7 +628,6 @@
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
                   <excludePackageNames>*.internal:*.internal.*:${javadoc.plumbing}</excludePackageNames>
-                  <nodeprecated>true</nodeprecated>
                   <doclint>all,-missing</doclint>
                   <detectOfflineLinks>false</detectOfflineLinks>
                   <notimestamp>true</notimestamp>

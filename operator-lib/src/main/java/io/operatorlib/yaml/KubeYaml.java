@@ -2,7 +2,6 @@ package io.operatorlib.yaml;
 
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.yaml.YamlReader;
-import io.operatorlib.internal.yaml.YamlText;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +30,9 @@ public final class KubeYaml {
         return YamlReader.STRICT.objects(text).stream().map(YamlReader::plain).toList();
     }
 
-    /** The same for the content of a file in UTF-8, UTF-16 or UTF-32. */
+    /** The same for the content of a file in UTF-8, or in UTF-16 with a byte order mark. */
     public static List<Map<String, Object>> read(byte[] file) {
-        return read(YamlText.decode(file));
+        return read(YamlReader.text(file));
     }
 
     /**

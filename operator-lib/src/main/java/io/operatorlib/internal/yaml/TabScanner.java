@@ -21,7 +21,7 @@ final class TabScanner implements Scanner {
     private int openBrackets;
 
     TabScanner(String text, LoaderOptions options) {
-        reader = new TextCursor(text);
+        reader = new StreamReader(text);
         scanner = new ScannerImpl(reader, options);
         indentation = text.lines()
                 .mapToInt(line -> line.length() - line.stripLeading().length())
@@ -42,10 +42,9 @@ final class TabScanner implements Scanner {
                 if (!indents || openBrackets > 0) {
                     reader.forward();
                 } else if (drained) {
-                    throw new IllegalArgumentException(
-                            "line " + (reader.getLine() + 1)
-                                    + ": it is not valid YAML: indent with spaces, not with tabs",
-                            e);
+                    // without its cause, which quotes the line
+                    throw new IllegalArgumentException("line " + (reader.getLine() + 1)
+                            + ": it is not valid YAML: indent with spaces, not with tabs");
                 } else {
                     drained = true; // an opening bracket may be among the tokens that were scanned ahead
                 }

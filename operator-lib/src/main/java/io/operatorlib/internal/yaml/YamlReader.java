@@ -1,5 +1,6 @@
 package io.operatorlib.internal.yaml;
 
+import com.google.common.io.CharStreams;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonArray;
@@ -8,6 +9,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.ToNumberPolicy;
 import com.google.gson.reflect.TypeToken;
 import io.operatorlib.internal.json.Json;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Reads YAML and JSON as kubectl does: documents, streams of JSON objects, lists, aliases and merges, and the types of
@@ -36,7 +39,10 @@ public record YamlReader(boolean strict, boolean typed) {
     /** For settings whose reader converts the values itself, so that {@code 1.10} does not become {@code 1.1}. */
     public static final YamlReader VERBATIM = new YamlReader(true, false);
 
-    /** Bytes or characters. The dump of a large cluster has about a hundred megabytes. */
+    /**
+     * Bytes or characters. The dump of a large cluster has about a hundred megabytes. SnakeYAML's time for a word grows with the
+     * square of its length, and is about half a second for the largest Secret.
+     */
     static final int MAX_SIZE = 256 << 20;
 
     /** What aliases may add to a text. A few nested ones can stand for billions of values. */
@@ -55,7 +61,7 @@ public record YamlReader(boolean strict, boolean typed) {
         return "found duplicate key " + key.replaceAll("\\s", " ") + ": remove one of them";
     }
 
-    /** The text of a file, in any encoding that {@link YamlText} knows. */
+    /** The text of a file, in UTF-8, or in UTF-16 with a byte order mark. */
     public static String text(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             checkSize(Files.size(file)); // before it fills the heap; a pipe has no size, and is checked as it is read
@@ -65,9 +71,20 @@ public record YamlReader(boolean strict, boolean typed) {
 
     /** The same for a stream, which stays open. */
     public static String text(InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(MAX_SIZE + 1);
+        return text(in.readNBytes(MAX_SIZE + 1));
+    }
+
+    /** The same for the content of a file. */
+    public static String text(byte[] bytes) {
         checkSize(bytes.length);
-        return YamlText.decode(bytes);
+        try (var reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
+            return CharStreams.toString(reader);
+        } catch (IOException e) { // bytes in memory can only be malformed
+            throw new IllegalArgumentException(
+                    "it is not valid UTF-8 or UTF-16: save the file as UTF-8, or convert it, for example with"
+                            + " iconv -f WINDOWS-1252 -t UTF-8",
+                    e);
+        }
     }
 
     private static void checkSize(long size) {

@@ -1,8 +1,11 @@
 package io.operatorlib.internal.yaml;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import com.google.common.base.Throwables;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.yaml.KubeYaml;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The reader and the writer. {@link YamlWithKubectlIT} compares both with kubectl. */
@@ -67,10 +71,35 @@ class YamlReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aFileWithAByteOrderMarkIsRead(Charset charset) {
         assertThat(KubeYaml.read("\uFEFFa: ü\r\nb: 1\r\n".getBytes(charset)))
                 .containsExactly(Map.of("a", "ü", "b", 1L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ISO-8859-1, false, save the file as UTF-8",
+        "UTF-16LE, false, control character U+0000",
+        "UTF-16BE, false, control character U+0000",
+        "UTF-32LE, true, control character U+0000",
+        "UTF-32BE, true, save the file as UTF-8"
+    })
+    void anEncodingThatKubectlRefusesIsRefused(Charset charset, boolean marked, String message) {
+        String text = (marked ? "\uFEFF" : "") + (charset.equals(ISO_8859_1) ? "a: ü" : "a: b");
+
+        assertThatThrownBy(() -> KubeYaml.read(text.getBytes(charset)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+    }
+
+    /** SnakeYAML reads blocks of 1,024 chars, and here some of them end within a surrogate pair. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a: %s", "a: '%s'", "a: |-\n  %s"})
+    void aValueThatSpansSeveralBlocksIsReadWhole(String form) {
+        String value = "😀x".repeat(10_000);
+
+        assertThat(KubeYaml.read(form.formatted(value))).containsExactly(Map.of("a", value));
     }
 
     @Test
@@ -109,7 +138,8 @@ class YamlReaderTest {
                 .forEach((text, message) -> assertThatThrownBy(() -> KubeYaml.read(text))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining(message)
-                        .hasMessageNotContaining("secret"));
+                        .extracting(Throwables::getStackTraceAsString, STRING)
+                        .doesNotContain("secret"));
     }
 
     @Test

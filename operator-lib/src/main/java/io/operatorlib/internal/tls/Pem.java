@@ -13,12 +13,18 @@ import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads and writes certificates and private keys in PEM. */
 public final class Pem {
+    /** The only format of keys that the JDK reads. Our own keys have it, so they do not load {@link BouncyCastlePem}. */
+    private static final Pattern PKCS8 =
+            Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END PRIVATE KEY-----");
+
     private Pem() {}
 
     /** Several certificates, one after the other. */
@@ -49,7 +55,16 @@ public final class Pem {
 
     /** The private key in a text, in PKCS #8 or an older format of OpenSSL; empty if there is none. */
     public static Optional<PrivateKey> key(String text) {
-        return CommonKeys.pkcs8(text).or(() -> BouncyCastlePem.pkcs8(text)).flatMap(Pem::key);
+        var block = PKCS8.matcher(text.strip());
+        return (block.matches() ? decode(block.group(1)) : BouncyCastlePem.pkcs8(text)).flatMap(Pem::key);
+    }
+
+    private static Optional<byte[]> decode(String base64) {
+        try {
+            return Optional.of(Base64.getMimeDecoder().decode(base64));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<PrivateKey> key(byte[] pkcs8) {

@@ -10,7 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** JSON patches (RFC 6902). A missing parent or a failed test rejects the whole patch. */
+/**
+ * JSON patches as kube-apiserver applies them. A missing parent or a failed test rejects the whole patch.
+ *
+ * <p>A library that follows RFC 6902 cannot do this, because the server departs from it: {@code replace} adds a member that is
+ * missing, and {@code test} finds {@code null} in its place.
+ */
 public final class JsonPatch {
     /** The limit of a real server. */
     private static final int MOST_OPERATIONS = 10_000;

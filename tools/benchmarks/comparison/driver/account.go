@@ -16,6 +16,9 @@ var credentials = regexp.MustCompile(`client-certificate-data: .*client-key-data
 
 // useServiceAccount lets the operator run as a ServiceAccount of its namespace, which may do everything.
 func (o *operator) useServiceAccount() {
+	if o.kubeconfig != kubeconf {
+		return // --tokens has done it
+	}
 	call("POST", o.path("serviceaccounts"), fmt.Sprintf(`{"metadata":{"name":%q}}`, accountName))
 	call("POST", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", fmt.Sprintf(
 		`{"metadata":{"name":%q},"roleRef":{"kind":"ClusterRole","name":"cluster-admin"},

@@ -26,7 +26,6 @@ const (
 type contender struct {
 	name, program, form string
 	workers             string // in every scenario; empty for those of the scenario
-	defaults            string // a constant of operator-lib's Defaults; empty for the newest
 }
 
 var contenders = []contender{
@@ -39,7 +38,6 @@ var contenders = []contender{
 	{name: "josdk", program: "josdk"},
 	{name: "josdk-100", program: "josdk", workers: "100"},
 	{name: "client-java", program: "client-java"},
-	{name: "former-rules", program: "operator-lib", defaults: "V0_4"},
 	{name: "release", program: "release"},
 	{name: control, program: "operator-lib"},
 }
@@ -52,6 +50,7 @@ var (
 	forks           = options.Int("forks", 1, "how often each scenario runs with new processes")
 	warmUp          = options.Int("warm-up", 20, "the batches before those")
 	resources       = options.Int("resources", 0, "the resources of each operator, at least 25; the default depends on the scenario")
+	tokens          = options.Bool("tokens", false, "log in as a ServiceAccount, as a pod does, and not with the administrator's key")
 	jvmOptions      = options.String("jvm-options", "", "more JVM options for operator-lib, but not for its copy; separated by spaces")
 
 	target, logs string // folders

@@ -65,7 +65,7 @@ func (o *operator) start() time.Time {
 	o.logStart = len(read(o.log()))
 	cmd := o.command()
 	cmd.Env = append(cmd.Environ(), "KUBECONFIG="+o.kubeconfig, "POD_NAMESPACE="+o.id, "REFERENCES="+o.references,
-		"OTHER_NAMESPACE="+o.otherNamespace, "WORKERS="+o.workers, "DEFAULTS="+o.defaults, fmt.Sprint("ELECTED=", o.elected))
+		"OTHER_NAMESPACE="+o.otherNamespace, "WORKERS="+o.workers, fmt.Sprint("ELECTED=", o.elected))
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	began := time.Now()

@@ -46,8 +46,8 @@ var scenarios = []scenario{
 	{"unrelated", 1, 100, eightWorkers, "go,release", playUnrelated},
 	{"soak", 1, 5000, eightWorkers, "go", playSoak},
 	{"hanging-webhook", 1, 300, defaultWorkers, "go,go-100,josdk,josdk-100,release", playHangingWebhook},
-	{"few-seats", 1, 2000, defaultWorkers, "former-rules", playFewSeats},
-	{"few-slow-seats", 1, 2000, defaultWorkers, "former-rules", playFewSlowSeats},
+	{"few-seats", 1, 2000, defaultWorkers, "release", playFewSeats},
+	{"few-slow-seats", 1, 2000, defaultWorkers, "release", playFewSlowSeats},
 }
 
 func (s scenario) contenders() []contender {
@@ -63,6 +63,11 @@ func (s scenario) run(fork int) {
 		c.workers = cmp.Or(c.workers, s.workers)
 		operators = append(operators, &operator{
 			contender: c, namespace: newNamespace(fmt.Sprint(s.name, "-", c.name, "-", fork)), children: s.children, kubeconfig: kubeconf})
+	}
+	if *tokens {
+		for _, o := range operators {
+			o.useServiceAccount()
+		}
 	}
 	first := fork % len(operators) // each gets its turn to start first
 	s.play(slices.Concat(operators[first:], operators[:first]), cmp.Or(*resources, s.resources))
@@ -135,10 +140,10 @@ func measureMemory(operators []*operator, what string) {
 func playDistant(operators []*operator, resources int) {
 	const near, far = 10 * time.Millisecond, 110 * time.Millisecond
 	network := newRelay(strings.TrimPrefix(server, "https://"))
-	kubeconfig := kubeconf + "-distant"
-	check(os.WriteFile(kubeconfig, []byte(strings.ReplaceAll(read(kubeconf), server, "https://"+network.Addr().String())), 0o600))
 	for _, o := range operators {
-		o.kubeconfig = kubeconfig
+		relayed := strings.ReplaceAll(read(o.kubeconfig), server, "https://"+network.Addr().String())
+		o.kubeconfig += "-distant"
+		check(os.WriteFile(o.kubeconfig, []byte(relayed), 0o600))
 		o.bringUp(resources)
 	}
 	timeCreation := func(o *operator, roundTrip time.Duration) float64 {

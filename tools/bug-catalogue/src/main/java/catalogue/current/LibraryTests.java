@@ -16,6 +16,6 @@ class LibraryTests extends catalogue.basic.LibraryTests {
 
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks(Variant variant) {
-        return Checks.V0_5.tests(withEdits(variant, Subject.of(variant)));
+        return Checks.tests(withEdits(variant, Subject.of(variant)));
     }
 }

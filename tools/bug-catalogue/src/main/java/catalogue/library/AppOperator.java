@@ -14,7 +14,6 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -40,7 +39,6 @@ record AppOperator(Variant variant, int release) {
 
     Operator operator() {
         return Operator.named("app-operator")
-                .defaults(Defaults.V0_3)
                 .crd(Names.limit(Crd.hub(KIND), variant.has(Bug.NAME_TOO_LONG) ? Names.LONGEST_LABEL : Names.LONGEST))
                 .controller(Controller.of(KIND)
                         .owns(V1Deployment.class)

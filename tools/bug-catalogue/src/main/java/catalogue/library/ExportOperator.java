@@ -7,7 +7,6 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -32,7 +31,6 @@ record ExportOperator(Variant variant) {
     Operator operator() {
         var entries = Selection.of(V1ConfigMap.class).withLabel(NAMESPACE).withLabel(NAME);
         return Operator.named("export-operator")
-                .defaults(Defaults.V0_3)
                 .crd(Names.limit(Crd.hub(KIND), Names.LONGEST))
                 .options(ControllerOptions.of(KIND).plansMay(V1ConfigMap.class, "create", "patch", "delete"))
                 .controller(Controller.of(KIND)

@@ -15,7 +15,6 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -50,7 +49,6 @@ record ProxyOperator(Variant variant) {
                     V1Service.class, seen -> Set.of(seen.meta().name() + "-metrics"));
         }
         return Operator.named("proxy-operator")
-                .defaults(Defaults.V0_3)
                 .crd(Names.limit(Crd.hub(KIND), Names.LONGEST))
                 .controller(controller.reconcile(this::reconcile));
     }

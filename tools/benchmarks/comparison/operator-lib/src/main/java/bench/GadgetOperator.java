@@ -3,7 +3,6 @@ package bench;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -48,7 +47,6 @@ public class GadgetOperator {
 
     static void run(Controller<GadgetSpec, GadgetStatus> controller) {
         var operator = Operator.named("gadget")
-                .defaults(Settings.find("DEFAULTS").map(Defaults::valueOf).orElse(Defaults.V0_6))
                 .namespaces(Settings.namespaces())
                 .controller(Settings.workers().map(controller::workers).orElse(controller))
                 .httpPort(0);

@@ -24,7 +24,6 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V1ServiceBackendPort;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -48,10 +47,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DynamicTest;
 
-/**
- * Measures all of {@code Checks.V0_6} in a new JVM, for an operator with eight children, an external object and five edits.
- * With {@code -Dchecks=V0_5} or {@code V0_4} it measures that set, and then also runs on the jars of that release.
- */
+/** Measures all {@link Checks} in a new JVM, for an operator with eight children, an external object and five edits. */
 public final class ChecksCost {
     record Spec(String image, int replicas, String logLevel, String host, boolean metrics) {}
 
@@ -100,12 +96,7 @@ public final class ChecksCost {
                 .eventually(
                         "the shop is ready",
                         cluster -> SimCluster.holds(cluster.get(PATH).orElseThrow(), "Ready"));
-        Checks set = switch (System.getProperty("checks", "")) {
-            case "V0_4" -> Checks.V0_4;
-            case "V0_5" -> Checks.V0_5;
-            default -> Checks.V0_6;
-        };
-        for (DynamicTest test : set.tests(scenario).toList()) {
+        for (DynamicTest test : Checks.tests(scenario).toList()) {
             double before = measureCpuSeconds();
             test.getExecutable().execute();
             System.out.printf("%-20s %6.1f s%n", test.getDisplayName(), measureCpuSeconds() - before);
@@ -122,7 +113,6 @@ public final class ChecksCost {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("shop")
-                        .defaults(Defaults.V0_4)
                         .crd(Crd.hub(SHOP))
                         .controller(Controller.of(SHOP)
                                 .owns(V1ServiceAccount.class)

@@ -9,7 +9,6 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -48,8 +47,7 @@ public final class CrashPointCost {
                 .edit("upgrade", SHOP, "a", spec -> new Spec(spec.stages(), "shop:2"))
                 .eventually("all stages are ready", CrashPointCost::isReady);
         long start = System.nanoTime();
-        Checks.V0_4
-                .tests(scenario)
+        Checks.tests(scenario)
                 .filter(test -> test.getDisplayName().equals("crashPoints"))
                 .findFirst()
                 .orElseThrow()
@@ -70,7 +68,6 @@ public final class CrashPointCost {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("shop")
-                        .defaults(Defaults.V0_2) // the published figures are for these rules
                         .crd(Crd.hub(SHOP))
                         .controller(Controller.of(SHOP)
                                 .owns(V1Secret.class)
@@ -82,7 +79,6 @@ public final class CrashPointCost {
         return cluster;
     }
 
-    @SuppressWarnings("deprecation") // the published figures are for this plan
     private static Plan<Status> reconcile(Observed<Spec, Status> seen) {
         String image = seen.spec().image();
         var ready = seen.spec().stages().stream()
@@ -95,12 +91,11 @@ public final class CrashPointCost {
                     .metadata(seen.childMeta(stage + "-migration"))
                     .spec(new V1JobSpec().template(describePod(image, "Never")));
             var migration = Rollout.of(seen, job).oncePer(image);
-            var web = Plan.<Status>withoutStatus().apply(deploy(seen, stage + "-web", image));
-            plan = plan.generate(GeneratedSecret.of(login).password("password").retained())
+            plan = plan.independently(part -> part.generate(GeneratedSecret.of(login).password("password").retained())
                     .apply(new V1ConfigMap().metadata(seen.childMeta(stage)).data(Map.of("image", image)))
-                    .apply(database)
-                    .when(database.complete(), Plan.<Status>withoutStatus().apply(migration))
-                    .when(migration.complete(), web);
+                    .applyAndWait(database)
+                    .applyAndWait(migration)
+                    .apply(deploy(seen, stage + "-web", image)));
         }
         return plan.prune();
     }

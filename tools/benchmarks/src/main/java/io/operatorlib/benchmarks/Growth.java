@@ -2,7 +2,6 @@ package io.operatorlib.benchmarks;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Measure;
 import io.operatorlib.Operator;
@@ -97,7 +96,7 @@ public final class Growth {
     }
 
     private static Operator operator(Controller<?, ?> controller) {
-        return Operator.named("ours").defaults(Defaults.V0_6).controller(controller);
+        return Operator.named("ours").controller(controller);
     }
 
     private static void converge(Stage stage, int size, Controller<?, ?> controller) {
@@ -221,7 +220,6 @@ public final class Growth {
         var next = Kind.of(Work.GROUP, "v2", "Page", PageSpec.class, PageStatus.class);
         stage.begin();
         stage.start(Operator.named("ours")
-                .defaults(Defaults.V0_6)
                 .crd(Crd.hub(next).spoke(CrdVersion.of(Ours.PAGE)).adoptExisting()));
         stage.await(() -> stage.requests() > size);
     }

@@ -2,7 +2,6 @@ package io.operatorlib.benchmarks;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
@@ -50,7 +49,6 @@ public final class ManyResources {
             var reconciles = new AtomicLong();
             Path folder = Path.of(System.getProperty("folder", "."));
             Operator.named("ours")
-                    .defaults(Defaults.V0_6)
                     .leaderElection(LeaderElection.lease("ours"))
                     .controller(Controller.of(Ours.PAGE)
                             .owns(V1ConfigMap.class)

@@ -2,7 +2,6 @@ package io.operatorlib.benchmarks;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -49,7 +48,6 @@ public final class Soak {
 
         public static void main(String[] args) {
             Operator.named("large-pages")
-                    .defaults(Defaults.V0_6)
                     .controller(Controller.of(Ours.PAGE)
                             .owns(V1ConfigMap.class)
                             .workers(Work.WORKERS)

@@ -2,7 +2,6 @@ package io.operatorlib.benchmarks;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
@@ -47,7 +46,6 @@ public final class ThreadsAtCeiling {
 
         public static void main(String[] args) {
             Operator.named("ours")
-                    .defaults(Defaults.V0_6)
                     .controller(Controller.of(Ours.PAGE)
                             .owns(V1ConfigMap.class)
                             .reconcile(seen -> Ours.reconcile(seen)

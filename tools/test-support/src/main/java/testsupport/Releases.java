@@ -6,19 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** The earlier releases, as {@code tools/compatibility/releases.txt} lists them. */
 public final class Releases {
-    /** The environment variable that selects the meanings of an earlier release. */
-    public static final String COMPATIBILITY = "OPERATOR_LIB_COMPATIBILITY";
-
-    /**
-     * One release.
-     *
-     * @param environment the variables that its programs need with today's library
-     */
-    public record Release(String commit, String name, Map<String, String> environment) {
+    /** One release. */
+    public record Release(String commit, String name) {
         /**
          * The built checkout, which tests must not change. The first call on a machine builds it. It starts a script, so
          * a class named {@code *Test} cannot call it. Without git history, it ends the test as {@link Prerequisites} does.
@@ -48,8 +40,7 @@ public final class Releases {
             return Files.readAllLines(Checkout.file("tools/compatibility/releases.txt")).stream()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .map(line -> line.strip().split("\\s+"))
-                    .map(columns -> new Release(
-                            columns[0], columns[1], columns.length > 2 ? Map.of(COMPATIBILITY, columns[2]) : Map.of()))
+                    .map(columns -> new Release(columns[0], columns[1]))
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

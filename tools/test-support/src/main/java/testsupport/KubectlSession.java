@@ -1,4 +1,4 @@
-package io.operatorlib.testing.contract;
+package testsupport;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
  *
  * @param head the text before the first command of the file
  * @param steps the commands in order; each can depend on earlier ones
- * @hidden
  */
 public record KubectlSession(String head, List<Step> steps) {
     /** The name of the session that needs only an API server. */
@@ -34,7 +33,6 @@ public record KubectlSession(String head, List<Step> steps) {
      *
      * @param command for {@code sh -c}
      * @param printed standard output, then standard error, and last the exit code in brackets
-     * @hidden
      */
     public record Step(String command, String printed) {}
 

@@ -4,12 +4,15 @@ import com.example.site.Dns.DnsChange;
 import com.example.site.Dns.DnsRecord;
 import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
@@ -45,6 +48,23 @@ final class PlanExamples {
             plan = plan.run(new DnsChange.Unregister(seen.spec().host(), address));
         }
         return plan.waitUntil(answer.isPresent() && !registered, "the DNS record is gone");
+    }
+    // endregion
+
+    // region restart-at-night
+    /** Postpones a plan that deletes a pod until the night. */
+    static Plan<SiteStatus> restartAtNight(Observed<SiteSpec, SiteStatus> seen, Plan<SiteStatus> plan) {
+        boolean night = seen.now().atOffset(ZoneOffset.UTC).getHour() < 5;
+        return plan.deletes(V1Pod.class) && !night
+                ? Plan.<SiteStatus>withoutStatus().requeueAfter(Duration.ofMinutes(10))
+                : plan;
+    }
+    // endregion
+
+    // region while-deleted
+    static Controller<SiteSpec, SiteStatus> reportingDeletion(Controller<SiteSpec, SiteStatus> controller) {
+        var deleting = Condition.ready(false, "Deleting", "the Site is being deleted");
+        return controller.whileDeleted(seen -> Plan.<SiteStatus>withoutStatus().condition(deleting));
     }
     // endregion
 

@@ -81,7 +81,7 @@ class SidecarOperatorTest {
     }
 
     @Test
-    void onlyAStrictServerReinvokesTheWebhookAfterAnotherOne() {
+    void theServerReinvokesTheWebhookAfterAnotherOne() {
         var cluster = SimCluster.running(sim, ports -> SidecarOperator.operator());
         var mesh = new AdmissionRules("z-mesh", List.of(Injectors.MESH), List.of(), Map.of());
         String url = "https://in-process.invalid/mesh";
@@ -94,9 +94,6 @@ class SidecarOperatorTest {
                         "",
                         mesh.configuration(AdmissionPhase.DEFAULT, parse("url: " + url)),
                         "user");
-        assertThatThrownBy(new Injectors(user)::checkRules).hasMessageContaining("proxy []");
-
-        cluster.server().makeStrict();
 
         new Injectors(user).checkRules();
     }

@@ -13,9 +13,9 @@ import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.agent.AgentConfig;
 import io.operatorlib.agent.Agents;
+import io.operatorlib.testing.PlannedSteps;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.Caller;
@@ -34,7 +34,7 @@ class BannerAgentTest {
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
                 .build();
         var plan = BannerExamples.configure(seen, Plan.of(new SiteStatus(0)));
-        return (V1ConfigMap) ((Step.Apply) plan.steps().get(0)).object();
+        return PlannedSteps.of(plan).objects(V1ConfigMap.class).get(0);
     }
 
     @Test

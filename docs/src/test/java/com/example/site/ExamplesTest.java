@@ -8,6 +8,8 @@ import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import com.example.site.WatchExamples.SiteFiles;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
@@ -46,6 +48,21 @@ class ExamplesTest {
         var waiting = site().lastOutcome(new Outcome.Failed("Wait", "Waiting", "", Instant.EPOCH, 5));
         assertThat(PlanExamples.reportFailures(waiting.build(), plan).events()).isEmpty();
         assertThat(PlanExamples.reportFailures(site().build(), plan).events()).isEmpty();
+    }
+
+    @Test
+    void postponesTheDeletionOfAPodUntilTheNight() {
+        var pod = new V1Pod().metadata(new V1ObjectMeta().namespace("default").name("web").uid("1"));
+        var harmless = Plan.of(new SiteStatus(0));
+        var restart = harmless.delete(pod);
+        var noon = site().now(Instant.parse("2030-01-01T12:00:00Z")).build();
+        var night = site().now(Instant.parse("2030-01-01T02:00:00Z")).build();
+
+        assertThat(PlanExamples.restartAtNight(noon, harmless)).isEqualTo(harmless);
+        assertThat(PlanExamples.restartAtNight(night, restart)).isEqualTo(restart);
+        var postponed = PlanExamples.restartAtNight(noon, restart);
+        assertThat(postponed.hasSteps()).isFalse();
+        assertThat(postponed.requeueAfter()).contains(Duration.ofMinutes(10));
     }
 
     @Test

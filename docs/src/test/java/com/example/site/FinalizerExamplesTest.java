@@ -89,6 +89,26 @@ class FinalizerExamplesTest {
     }
 
     @Test
+    void aSiteThatAnotherFinalizerKeepsReportsItsDeletion() {
+        release = PlanExamples.reportingDeletion(sites);
+        var cluster = start();
+        cluster.create("/apis/example.com/v1/namespaces/default/sites", """
+                {"apiVersion": "example.com/v1", "kind": "Site",
+                 "metadata": {"name": "hello", "finalizers": ["example.org/backup"]},
+                 "spec": {"files": "pages", "host": "hello.example.com", "replicas": 1}}""");
+        String path = "/apis/example.com/v1/namespaces/default/sites/hello";
+        sim.pass(SOON);
+        assertThat(cluster.get(path).orElseThrow().toString()).doesNotContain("Deleting");
+
+        cluster.delete(SITE, "hello");
+        sim.pass(SOON);
+
+        assertThat(cluster.get(path).orElseThrow().toString()).contains("the Site is being deleted");
+        assertThat(cluster.get(SITE, "hello").orElseThrow().getMetadata().getFinalizers())
+                .containsExactly("example.org/backup");
+    }
+
+    @Test
     void aCleanupKeepsTheSecretThatItNeeds() {
         release = WatchExamples.keepingToken(WatchExamples.withToken(sites));
         var cluster = start("hello");

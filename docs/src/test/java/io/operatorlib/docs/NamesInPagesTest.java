@@ -239,10 +239,20 @@ class NamesInPagesTest {
 
     private void assertNothing(String what, Function<String, List<String>> wrong) {
         var found = repository.pages().entrySet().stream()
-                .flatMap(page ->
-                        wrong.apply(page.getValue()).stream().distinct().map(name -> page.getKey() + ": " + name))
+                .flatMap(page -> wrong.apply(presentPart(page.getKey(), page.getValue())).stream()
+                        .distinct()
+                        .map(name -> page.getKey() + ": " + name))
                 .collect(Collectors.toCollection(ArrayList::new));
         assertThat(found).as(what.toLowerCase(Locale.ROOT)).isEmpty();
+    }
+
+    /** The changelog has to name what is gone: in the steps of an upgrade, in the list of removals, and in earlier releases. */
+    private static String presentPart(Path page, String text) {
+        if (!page.equals(Path.of("CHANGELOG.md"))) {
+            return text;
+        }
+        String newest = text.split("(?m)^## ", -1)[1];
+        return newest.replaceAll("(?ms)^### (Action required|Removed)$.*?(?=^### |\\z)", "");
     }
 
     private static List<String> code(String page) {

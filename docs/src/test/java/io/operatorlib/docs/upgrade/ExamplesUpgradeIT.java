@@ -87,7 +87,7 @@ class ExamplesUpgradeIT {
 
     /** The releases with both examples whose stored values are migrated. */
     static List<Releases.Release> releases() {
-        return Stream.of("f42bc985", "0.2.0", "0.3.0", "0.4.0")
+        return Stream.of("f42bc985", "0.2.0", "0.3.0", "0.4.0", "0.5.0")
                 .map(Releases::named)
                 .toList();
     }

@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.stored;
 
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -7,7 +7,6 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
@@ -20,7 +19,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The operator that wrote {@code stored/0.3.0/ledgers.yaml}. It uses each record of {@link Defaults#V0_3} once. */
+/** The operator that wrote {@code stored/0.3.0/ledgers.yaml}. It uses each record that the release 0.3.0 added. */
 final class LedgerOperator {
     record Spec(String schema, String rotate, boolean refuse, boolean hold) {}
 
@@ -70,7 +69,6 @@ final class LedgerOperator {
 
     static Operator create(Consumer<String> actions) {
         return Operator.named("ledger-operator")
-                .defaults(Defaults.V0_3)
                 .crd(Crd.hub(LEDGER))
                 .controller(Controller.of(LEDGER)
                         .owns(V1Secret.class)

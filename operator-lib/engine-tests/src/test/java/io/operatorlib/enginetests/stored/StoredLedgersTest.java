@@ -1,20 +1,14 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.stored;
 
-import static io.operatorlib.enginetests.rules.LedgerOperator.LEDGER;
+import static io.operatorlib.enginetests.stored.LedgerOperator.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonObject;
-import io.operatorlib.enginetests.rules.LedgerOperator.Spec;
-import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.yaml.YamlReader;
+import io.operatorlib.enginetests.stored.LedgerOperator.Spec;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Today's library on the records that the release 0.3.0 has stored in a real cluster. Never change that file. */
 class StoredLedgersTest {
-    private static final Path FILE = Path.of("src/test/resources/stored/0.3.0/ledgers.yaml");
     private static final String LEDGERS = "/apis/example.com/v1/namespaces/ledgers/ledgers/";
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
@@ -44,14 +37,7 @@ class StoredLedgersTest {
         sim.pass(SETTLING);
         actions.clear();
         sim.crash(Duration.ofSeconds(10));
-        for (JsonObject object : YamlReader.KUBECTL.objects(Files.readString(FILE))) {
-            var kind = cluster.server().served().stream()
-                    .filter(served -> served.kind().equals(Json.text(object, "kind")))
-                    .findFirst()
-                    .orElseThrow();
-            Json.object(object, "metadata").remove("resourceVersion");
-            ApiServerInternals.put(cluster.server(), kind, object);
-        }
+        StoredFiles.put(cluster, StoredFiles.read("0.3.0/ledgers.yaml"));
         sim.pass(SETTLING);
     }
 
@@ -103,12 +89,6 @@ class StoredLedgersTest {
     }
 
     private String readReconciledReason(String name) {
-        JsonObject ledger = cluster.get(LEDGERS + name).orElseThrow();
-        JsonObject reconciled = Json.objects(ledger, "status", "conditions").stream()
-                .filter(condition -> Json.text(condition, "type").equals("Reconciled"))
-                .findFirst()
-                .orElseThrow();
-        assertThat(reconciled.get("observedGeneration")).isEqualTo(Json.at(ledger, "metadata", "generation"));
-        return Json.text(reconciled, "reason");
+        return StoredFiles.readReconciledReason(cluster, LEDGERS + name);
     }
 }

@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.stored;
 
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1Container;
@@ -15,7 +15,6 @@ import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
 import io.operatorlib.ClaimMark;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -59,7 +58,6 @@ final class ArchiveOperator {
                 .credentials(archive -> "admin")
                 .kind(ACCOUNT, new Accounts(accounts, actions));
         return Operator.named("archive-operator")
-                .defaults(Defaults.V0_4)
                 .namespaces(List.of("archives"))
                 .crd(Crd.hub(ARCHIVE).revision(2).acceptNarrowing(2))
                 .controller(Controller.of(ARCHIVE)

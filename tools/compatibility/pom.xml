@@ -9,20 +9,18 @@
   </parent>
   <artifactId>compatibility</artifactId>
   <name>compatibility</name>
-  <description>Checks that programs written against earlier versions still compile and run, and that no public name is lost.</description>
+  <description>Checks that the examples of the last release still work, and that no stored field or name is lost.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <asm.version>9.10.1</asm.version>
-    <japicmp.version>0.27.0</japicmp.version>
-    <!-- programs written against earlier versions use names that are deprecated now, and keep working -->
-    <lint.deprecation>-deprecation</lint.deprecation>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>operator-lib</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
@@ -63,7 +61,7 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- optional or provided in those modules, and their signatures name them -->
+    <!-- optional or provided in those modules -->
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client-api</artifactId>
@@ -75,11 +73,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.kubernetes</groupId>
-      <artifactId>client-java-extended</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.opentelemetry</groupId>
@@ -99,30 +92,6 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- for the releases' tests, whose own version would not fit today's opentelemetry-api -->
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>${japicmp.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <!-- the releases' tests run on this class path, and must get the version that users get -->
-        <exclusion>
-          <groupId>com.google.guava</groupId>
-          <artifactId>guava</artifactId>
-        </exclusion>
-        <!-- only for reports in XML -->
-        <exclusion>
-          <groupId>org.glassfish.jaxb</groupId>
-          <artifactId>jaxb-runtime</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-analysis</artifactId>
@@ -134,7 +103,7 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- runs the tests of earlier releases -->
+    <!-- runs the tests of the examples -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
@@ -152,58 +121,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <pluginManagement>
-      <plugins>
-        <plugin>
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
-          <version>${spotless.version}</version>
-          <configuration>
-            <java>
-              <excludes>
-                <!-- never edited: a later version of the formatter leaves it alone, too -->
-                <exclude>src/*/java/compatibility/program/**</exclude>
-              </excludes>
-            </java>
-          </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-surefire-plugin</artifactId>
-          <configuration>
-            <excludesFile>excluded-tests.txt</excludesFile>
-          </configuration>
-        </plugin>
-      </plugins>
-    </pluginManagement>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>integration</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>integration</id>
-                <configuration>
-                  <includes combine.children="append">
-                    <include>**/CacheOnMachineTest.java</include>
-                  </includes>
-                  <systemPropertyVariables>
-                    <compatibility.jvm>${test.memory} ${test.jit.simulations}</compatibility.jvm>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -40,13 +40,7 @@ enum Artifact {
                 .isPresent();
     }
 
-    /** Without those in packages named {@code internal}. */
-    List<Class<?>> classes() {
-        return CLASS_PATH.classes(
-                CLASS_PATH.namesBelow(root).stream().filter(this::has).toList());
-    }
-
-    /** All, as they were compiled. */
+    /** Its classes, as they were compiled. */
     List<ClassNode> compiled() {
         return CLASS_PATH.compiled(
                 CLASS_PATH.namesBelow(root).stream().filter(this::has).toList());

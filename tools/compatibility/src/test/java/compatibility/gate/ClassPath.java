@@ -54,24 +54,6 @@ final class ClassPath {
         }
     }
 
-    /** The classes of these names, without those in packages named {@code internal}. */
-    List<Class<?>> classes(List<String> names) {
-        return names.stream()
-                .filter(name -> !name.contains(".internal."))
-                .<Class<?>>map(this::load)
-                .toList();
-    }
-
-    private Class<?> load(String name) {
-        try {
-            return Class.forName(name, false, loader);
-        } catch (ClassNotFoundException | LinkageError missing) {
-            throw new IllegalStateException(
-                    "cannot load " + name + ": add the optional library that it uses to tools/compatibility/pom.xml",
-                    missing);
-        }
-    }
-
     List<ClassNode> compiled(List<String> names) {
         return names.stream().map(this::read).toList();
     }

@@ -69,7 +69,7 @@ class ExternalNamesTest {
                             Condition.of("Greeted", true, reason, "said it in " + System.getenv("GREETING_LANGUAGE")))
                     .condition(refuse("NobodyHome"))
                     .event("Greeting", Reason.TOO_LATE + " for greeter.operatorlib.io/guest in " + arguments[1])
-                    .finalizer("greeter.operatorlib.io/farewell")
+                    .remember("farewell", "greeter.operatorlib.io/farewell")
                     .requeueAfter(java.time.Duration.ofSeconds((arguments[1] + "-greeting").length()));
         }
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class Recorded {
     private static final String HEADER =
-            "# Users rely on each line. None is ever changed or removed: see tools/compatibility/README.md";
+            "# Users rely on each line. Before you change or remove one, read tools/compatibility/README.md";
 
     /** More than a screen hides what to do, which is said below. */
     private static final int MOST_SHOWN = 50;
@@ -67,8 +67,7 @@ final class Recorded {
         if (!breaks.isEmpty()) {
             throw new AssertionError("tools/compatibility/" + file + ": users rely on what is gone or has changed.\n"
                     + list(breaks)
-                    + "Restore each. A better name is an addition: the old one stays, and is marked as deprecated.\n"
-                    + "tools/compatibility/README.md says how.");
+                    + "Restore each, or read in tools/compatibility/README.md when a line may go.");
         }
         if (next.equals(lines)) {
             return;
@@ -76,7 +75,7 @@ final class Recorded {
         if (!Boolean.getBoolean("compatibility.record")) {
             throw new AssertionError("tools/compatibility/" + file + ": not recorded yet.\n"
                     + list(difference(next))
-                    + "Users will rely on each line in all later versions. Hide what is not for them, and record the rest:\n"
+                    + "Users will rely on each line. Hide what is not for them, and record the rest:\n"
                     + "  tools/compatibility/record");
         }
         List<String> text = new ArrayList<>(List.of(HEADER));

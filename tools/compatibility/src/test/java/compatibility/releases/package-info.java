@@ -1,2 +1,2 @@
-/** Checks today's jars against the built releases: their signatures, their tests and their examples. */
+/** Checks today's jars against the built releases: their examples, their generated schemas and their stored conversions. */
 package compatibility.releases;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.CrdChange.Impact;
-import io.operatorlib.crd.CrdVerdict;
+import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdOperator;
 import io.operatorlib.postgres.Asking;
@@ -66,7 +66,7 @@ class CrdsTest {
             if (after == null) {
                 breaks.add("gone: " + name);
             } else {
-                CrdVerdict.between(before.toString(), after.toString())
+                CrdCompatibility.between(before.toString(), after.toString())
                         .of(Impact.BREAKING)
                         .forEach(change -> breaks.add(name + " " + change));
             }

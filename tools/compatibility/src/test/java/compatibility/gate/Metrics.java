@@ -9,12 +9,11 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Measure;
 import io.operatorlib.Operator;
-import io.operatorlib.Ports;
+
 import io.operatorlib.Resource;
 import io.operatorlib.Shard;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.etcd.Etcd;
-import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.EtcdOperator;
 import io.operatorlib.etcd.internal.backup.BackupGauges;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
@@ -70,7 +69,7 @@ final class Metrics {
         try (Sim sim = Sim.seeded(1)) {
             SimCluster cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             cluster.operator(ports -> {
-                Ports measured = new Ports(ports.kubeApi(), ports.scheduler(), registry);
+                var measured = ports.environment().meterRegistry(registry);
                 EtcdOperator.ofClusters(Unavailable.of(Etcd.class))
                         .leaderElection(LeaderElection.lease("gate"))
                         .start(measured);
@@ -85,7 +84,7 @@ final class Metrics {
                         .start(measured);
             });
             sim.pass(SOME_TIME);
-            cluster.create(manifest(EtcdCluster.KIND, "'size': 3, 'version': '3.6.5'"));
+            cluster.create(manifest(ClusterSpec.KIND, "'size': 3, 'version': '3.6.5'"));
             cluster.create(manifest(PostgresCluster.KIND, "'instances': 2"));
             cluster.create(manifest(SAMPLE, ""));
             sim.pass(SOME_TIME);

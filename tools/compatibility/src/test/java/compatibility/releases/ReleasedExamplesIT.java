@@ -30,7 +30,9 @@ import testsupport.Slow;
  * <p><b>Limits.</b> Tests that need real servers are only compiled. Samples that need a compiler or a framework of their own are left out.
  */
 class ReleasedExamplesIT {
-    private static final String UNIT_TESTS = ".*Test";
+    /** The release runs {@code WikiChaosTest} only nightly. Its slow tests have a sample of it. */
+    private static final String UNIT_TESTS = ".*(?<!WikiChaos)Test";
+
     private static final String QUICK = "!(slow | large-only) | short-case";
 
     private final Path release = Releases.last().checkout();
@@ -80,7 +82,6 @@ class ReleasedExamplesIT {
         upgradeManual().test(UNIT_TESTS, QUICK);
     }
 
-    /** {@code WikiSampledChecksTest} runs a sample of {@code WikiChaosTest}. */
     @Test
     @Slow
     @Timeout(value = ExampleProject.DEADLINE_MINUTES, unit = TimeUnit.MINUTES)

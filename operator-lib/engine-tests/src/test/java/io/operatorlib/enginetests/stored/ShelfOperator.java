@@ -30,35 +30,38 @@ final class ShelfOperator {
 
     static final Kind<Spec, Status> SHELF = Kind.of("example.com", "v1", "Shelf", Spec.class, Status.class);
     static final Crd CRD = Crd.hub(SHELF);
-    private static final ExternalKind<Box> BOX =
-            ExternalKind.of("box", Box.class).comparing(Box::open).holdsData().identifiedBy(Box::id);
 
     private ShelfOperator() {}
 
-    /** @param boxes the external system: for each resource, the IDs of its boxes by their names */
-    static Operator create(Map<String, Map<String, String>> boxes, Consumer<String> actions) {
+    /**
+     * @param identified whether the boxes are told apart by their IDs
+     * @param boxes the external system: for each resource, the IDs of its boxes by their names
+     */
+    static Operator create(boolean identified, Map<String, Map<String, String>> boxes, Consumer<String> actions) {
+        var plain = ExternalKind.of("box", Box.class).comparing(Box::open).holdsData();
+        ExternalKind<Box> box = identified ? plain.identifiedBy(Box::id) : plain;
         var system = ExternalSystem.of(SHELF, "example.com/boxes", meta -> meta.name())
-                .kind(BOX, new Boxes(boxes, actions))
+                .kind(box, new Boxes(boxes, actions))
                 .keptIf(shelf -> false)
                 .callsPerSecond(1000);
         return Operator.named("shelf-operator")
                 .namespaces(List.of("shelves"))
                 .crd(CRD)
-                .controller(Controller.of(SHELF).manages(system).reconcile(ShelfOperator::reconcile));
+                .controller(Controller.of(SHELF).manages(system).reconcile(seen -> reconcile(seen, box)));
     }
 
-    private static Plan<Status> reconcile(Observed<Spec, Status> seen) {
+    private static Plan<Status> reconcile(Observed<Spec, Status> seen, ExternalKind<Box> box) {
         var plan = Plan.of(new Status(seen.spec().boxes()));
         for (int number = 1; number <= seen.spec().boxes(); number++) {
-            plan = plan.apply(BOX, "box-" + number, new Box(true, ""));
+            plan = plan.apply(box, "box-" + number, new Box(true, ""));
         }
-        return plan.prune(BOX).condition(Condition.ready(true, "Filled", "all boxes exist"));
+        return plan.prune(box).condition(Condition.ready(true, "Filled", "all boxes exist"));
     }
 
     private record Boxes(Map<String, Map<String, String>> byOwner, Consumer<String> actions) implements ExternalClient<Box> {
         @Override
         public Map<String, Box> list(ExternalCall call) {
-            return findOwned(call).entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, box -> new Box(true, box.getValue())));
+            return findOwned(call).entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, found -> new Box(true, found.getValue())));
         }
 
         @Override

@@ -105,7 +105,7 @@ class StoredShelvesTest {
         cluster.create(Json.parse(ShelfOperator.CRD.json()));
         StoredFiles.put(cluster, StoredFiles.read(release + "/shelves.yaml"));
         cluster.operator(
-                ports -> ShelfOperator.create(boxes, actions::add).start(ports.environment()));
+                ports -> ShelfOperator.create(release.equals("0.6.0"), boxes, actions::add).start(ports.environment()));
         sim.pass(SETTLING);
     }
 

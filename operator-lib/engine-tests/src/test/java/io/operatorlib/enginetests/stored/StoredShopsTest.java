@@ -89,6 +89,7 @@ class StoredShopsTest {
     @Test
     void aRunningJobWhoseStartIsRememberedIsPrunedOnlyAfterItsSuccess() throws IOException {
         start("importing");
+        complete("importing-migration");
         assertThat(listDeletions()).isEmpty();
 
         complete("importing-import");
@@ -117,7 +118,7 @@ class StoredShopsTest {
     void theRecordOfAnInterruptedRotationIsForgottenAndTheNextRequestRotates(String name) throws IOException {
         start(name);
         assertThat(findStored(name).toString()).contains("/rotation." + name);
-        assertThat(cluster.get(SHOPS + name).orElseThrow().toString()).doesNotContain("rotation." + name);
+        assertThat(listRecords(name)).noneMatch(key -> key.startsWith("rotation."));
         String password = readPassword(name);
 
         edit(name, "{\"rotate\":\"second\"}");
@@ -148,12 +149,17 @@ class StoredShopsTest {
         assertThat(cluster.get(SHOPS + "ready")).isEmpty();
     }
 
+    /** The rules of 0.2 did not record that a Job belongs to the cleanup, so it may have run before the deletion. */
     @Test
-    void aCleanupThatWaitedEndsWithoutAnotherBackup() throws IOException {
+    void aCleanupThatWaitedTakesItsLastBackupOnceMoreAndEnds() throws IOException {
+        cluster.collectGarbage();
         start("closing");
         edit("closing", "{\"hold\":false}");
+        assertThat(actions).isEmpty();
 
-        assertThat(listCreations()).isEmpty();
+        complete("closing-last-backup");
+
+        assertThat(listCreations()).containsExactly("closing-last-backup");
         assertThat(actions).containsExactly("unregister");
         assertThat(cluster.get(SHOPS + "closing")).isEmpty();
     }

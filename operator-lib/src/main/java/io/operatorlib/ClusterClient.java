@@ -2,8 +2,6 @@ package io.operatorlib;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
@@ -13,6 +11,7 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindDiscovery;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.spi.KubeApi;
@@ -62,10 +61,11 @@ public final class ClusterClient {
 
     /** Lists the selected objects of a namespace; with an empty namespace, of the whole cluster. */
     public <O extends KubernetesObject, V> List<V> list(Selection<O, V> selection, String namespace) {
-        return call(KindRef.of(selection), client -> {
+        KindRef kind = KindRef.of(selection);
+        return call(kind, client -> {
             var found = new ArrayList<V>();
             client.list(
-                    WatchSelector.of(selection).query(namespace),
+                    ListQuery.matching(kind, selection.labels(), selection.fields()).in(namespace),
                     json -> found.add(selection.projection().apply(ObjectCodec.decode(Codec.SHARED, selection, json))));
             return List.copyOf(found);
         });
@@ -86,7 +86,7 @@ public final class ClusterClient {
         KindRef kind = findKind(object);
         JsonObject json = ObjectCodec.encode(Codec.SHARED, object);
         if (kind.group().isEmpty() && kind.kind().equals("Secret")) {
-            DesiredObject.moveStringData(json);
+            ObjectCodec.moveStringData(json);
         }
         return call(
                 kind,

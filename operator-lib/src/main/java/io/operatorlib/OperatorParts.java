@@ -1,5 +1,7 @@
 package io.operatorlib;
 
+import static io.operatorlib.admission.AdmissionInternals.settingsOf;
+
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.Conversion;
@@ -316,7 +318,7 @@ abstract class OperatorParts {
 
     CrdRegistration registration(CrdRegistration.Preparation preparation, DeletedCrds deleted) {
         var defaulted = admission().stream()
-                .filter(webhook -> webhook.defaulter().isPresent())
+                .filter(webhook -> settingsOf(webhook).defaulter().isPresent())
                 .<Kind<?, ?>>map(AdmissionWebhook::kind)
                 .toList();
         return new CrdRegistration(crds(), name(), policy(), preparation, conversions(), defaulted, deleted);
@@ -342,7 +344,7 @@ abstract class OperatorParts {
                     name() + " cannot be a shard: a reconciler of client-java-extended would take a"
                             + " resource that leaves for deleted. Divide it by .namespaces(...), or let the reconciler return a plan");
         }
-        return shard.settings(by);
+        return new ShardSettings(shard.name(), shard.selector(), by);
     }
 
     /** A generated CRD always has the subresource. Without it, the API server answers each status write as if the object were gone. */

@@ -1,14 +1,18 @@
 package io.operatorlib;
 
+import static java.util.Collections.emptySortedMap;
+
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which objects of a type a controller follows, and what it keeps of them: an immutable value.
@@ -17,27 +21,35 @@ import java.util.function.Function;
  * kept may be smaller than the object: a value that is made of it while it is read, after which the rest is dropped.
  * Two selections that keep values of the same class are taken to make them the same way.
  *
- * @param type client-java's class for the objects
- * @param seenAs the class of what is kept: {@code type} itself, or a record or Immutables value
- * @param projection makes what is kept; free of effects
- * @param labels the labels that an object must have; {@code *}, which no label can have, stands for any value
- * @param fields the fields that an object must have, by their paths; the API server knows which it can select by
+ * @param <K> client-java's class for the objects
+ * @param <V> the class of what is kept: {@code K} itself, or a record or Immutables value
  */
-public record Selection<K extends KubernetesObject, V>(
-        Class<K> type,
-        Class<V> seenAs,
-        Function<K, V> projection,
-        SortedMap<String, String> labels,
-        SortedMap<String, String> fields) {
+public final class Selection<K extends KubernetesObject, V> {
+    private final Class<K> type;
+    private final @Nullable ObjectKind<K> kind;
+    private final Class<V> seenAs;
+    private final Function<K, V> projection;
+    private final SortedMap<String, String> labels;
+    private final SortedMap<String, String> fields;
 
-    public Selection {
-        labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
-        fields = Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+    private Selection(
+            Class<K> type,
+            @Nullable ObjectKind<K> kind,
+            Class<V> seenAs,
+            Function<K, V> projection,
+            SortedMap<String, String> labels,
+            SortedMap<String, String> fields) {
+        this.type = type;
+        this.kind = kind;
+        this.seenAs = seenAs;
+        this.projection = projection;
+        this.labels = labels;
+        this.fields = fields;
     }
 
     /** All objects of a type, whole. */
     public static <K extends KubernetesObject> Selection<K, K> of(Class<K> type) {
-        return new Selection<>(type, type, Function.identity(), new TreeMap<>(), new TreeMap<>());
+        return new Selection<>(type, null, type, Function.identity(), emptySortedMap(), emptySortedMap());
     }
 
     /**
@@ -48,7 +60,7 @@ public record Selection<K extends KubernetesObject, V>(
     @SuppressWarnings("unchecked") // the class of a kind's objects
     public static <O extends KubernetesObject> Selection<O, O> of(ObjectKind<O> kind) {
         Class<O> type = (Class<O>) typeOf(kind);
-        return new Selection<>(type, type, new OfKind<>(kind, Function.identity()), new TreeMap<>(), new TreeMap<>());
+        return new Selection<>(type, kind, type, Function.identity(), emptySortedMap(), emptySortedMap());
     }
 
     private static Class<?> typeOf(ObjectKind<?> kind) {
@@ -58,21 +70,9 @@ public record Selection<K extends KubernetesObject, V>(
         return kind instanceof UntypedKind ? DynamicKubernetesObject.class : CustomObject.class;
     }
 
-    /**
-     * Carries the kind beside the projection, because the components of a public record are part of the API and cannot
-     * become more.
-     */
-    private record OfKind<K extends KubernetesObject, V>(ObjectKind<K> kind, Function<K, V> projection)
-            implements Function<K, V> {
-        @Override
-        public V apply(K object) {
-            return projection.apply(object);
-        }
-    }
-
     /** The kind of the objects; empty if only their class is given, which is then that of a built-in kind. */
     public Optional<ObjectKind<K>> kind() {
-        return projection instanceof OfKind<K, V> of ? Optional.of(of.kind()) : Optional.empty();
+        return Optional.ofNullable(kind);
     }
 
     /** What reconcilers ask by: the class, or the kind where the objects of several kinds have the same class. */
@@ -88,7 +88,7 @@ public record Selection<K extends KubernetesObject, V>(
 
     /** Selects only objects that have this label. */
     public Selection<K, V> withLabel(String name, String value) {
-        return new Selection<>(type, seenAs, projection, with(labels, name, value), fields);
+        return new Selection<>(type, kind, seenAs, projection, with(labels, name, value), fields);
     }
 
     /** Selects only objects that have this label, with any value. */
@@ -101,7 +101,7 @@ public record Selection<K extends KubernetesObject, V>(
      * metadata.namespace}, the objects are watched in that namespace, whether or not it is one of the operator's.
      */
     public Selection<K, V> withField(String path, String value) {
-        return new Selection<>(type, seenAs, projection, labels, with(fields, path, value));
+        return new Selection<>(type, kind, seenAs, projection, labels, with(fields, path, value));
     }
 
     /**
@@ -111,14 +111,74 @@ public record Selection<K extends KubernetesObject, V>(
      * @param otherProjection makes it from the object; free of effects
      */
     public <W> Selection<K, W> transform(Class<W> otherSeenAs, Function<K, W> otherProjection) {
-        Function<K, W> smaller = kind().<Function<K, W>>map(of -> new OfKind<>(of, otherProjection))
-                .orElse(otherProjection);
-        return new Selection<>(type, otherSeenAs, smaller, labels, fields);
+        return new Selection<>(type, kind, otherSeenAs, otherProjection, labels, fields);
     }
 
     private static SortedMap<String, String> with(SortedMap<String, String> map, String name, String value) {
         var more = new TreeMap<>(map);
         more.put(name, value);
-        return more;
+        return Collections.unmodifiableSortedMap(more);
+    }
+
+    /** The class of client-java for the objects. */
+    public Class<K> type() {
+        return type;
+    }
+
+    /**
+     * The class of what is kept of each object.
+     *
+     * @hidden
+     */
+    public Class<V> seenAs() {
+        return seenAs;
+    }
+
+    /**
+     * Makes what is kept.
+     *
+     * @hidden
+     */
+    public Function<K, V> projection() {
+        return projection;
+    }
+
+    /**
+     * The labels that an object must have; {@code *}, which no label can have, stands for any value.
+     *
+     * @hidden
+     */
+    public SortedMap<String, String> labels() {
+        return labels;
+    }
+
+    /**
+     * The fields that an object must have, by their paths.
+     *
+     * @hidden
+     */
+    public SortedMap<String, String> fields() {
+        return fields;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Selection<?, ?> that
+                && type.equals(that.type)
+                && Objects.equals(kind, that.kind)
+                && seenAs.equals(that.seenAs)
+                && projection.equals(that.projection)
+                && labels.equals(that.labels)
+                && fields.equals(that.fields);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(type, kind, seenAs, labels, fields);
+    }
+
+    @Override
+    public String toString() {
+        return (kind == null ? type.getSimpleName() : kind) + " with the labels " + labels + " and the fields " + fields;
     }
 }

@@ -1,6 +1,5 @@
 package io.operatorlib;
 
-import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.kube.Names;
 import io.operatorlib.internal.selector.ResourceSelector;
 import io.operatorlib.leader.LeaderElection;
@@ -64,11 +63,15 @@ public final class Shard {
      * @param ofOperator what is given to {@link Operator#leaderElection}; the shard's name is appended to that of its Lease
      */
     public LeaderElection election(LeaderElection ofOperator) {
-        return settings(ofOperator).election();
+        return ofOperator.ofShard(name);
     }
 
-    ShardSettings settings(LeaderElection ofOperator) {
-        return new ShardSettings(name, selector, ofOperator);
+    String name() {
+        return name;
+    }
+
+    ResourceSelector selector() {
+        return selector;
     }
 
     void requireSelector() {

@@ -7,15 +7,16 @@ import io.operatorlib.Selection;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.webhook.ImmutableWebhookSettings;
 import io.operatorlib.internal.webhook.SelectedObjects;
+import io.operatorlib.internal.webhook.WebhookSettings;
+import io.operatorlib.internal.webhook.WebhookSettings.Lookup;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sets defaults in the specs of one custom kind, and validates them, before the API server stores them. An immutable
@@ -38,14 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AdmissionWebhook<S> {
     private final ImmutableWebhookSettings<S> settings;
-
-    /**
-     * The arguments of one call of {@link #looksUp}.
-     *
-     * @hidden
-     */
-    public record Lookup<S, O extends KubernetesObject>(
-            Selection<O, O> selection, Function<AdmissionRequest<S>, Set<String>> names) {}
 
     private AdmissionWebhook(ImmutableWebhookSettings<S> settings) {
         this.settings = settings;
@@ -105,10 +98,12 @@ public final class AdmissionWebhook<S> {
      *
      * <p>In the API server's messages, this function's webhook has a name that begins with {@code merge}, as in {@code merge.pods.sidecar-operator}.
      *
-     * @throws IllegalStateException if there is such a function already, or one for {@link #merges}, or the kind is a custom one
+     * @throws IllegalStateException if there is such a function already, or the kind is a custom one
      */
     public AdmissionWebhook<S> edits(Function<AdmissionRequest<S>, S> function) {
-        requireOnlyMutation("edits");
+        if (settings.selector().isEmpty()) {
+            throw new IllegalStateException("edits(...) is for built-in kinds: use defaults(...) for " + kind());
+        }
         requireFirst(settings.editor(), "edits");
         return new AdmissionWebhook<>(settings.withEditor(function));
     }
@@ -120,28 +115,11 @@ public final class AdmissionWebhook<S> {
      * @throws IllegalStateException if {@link #edits} has not been called
      */
     public AdmissionWebhook<S> reinvoked() {
-        if (settings.editor() == null) {
+        if (settings.editor().isEmpty()) {
             throw new IllegalStateException(
                     "reinvoked() is for the function of edits(...): call that first for " + kind());
         }
         return new AdmissionWebhook<>(settings.withReinvoked(true));
-    }
-
-    /**
-     * Sets a function whose result is merged into a new object of a built-in kind. The function returns an object with only the fields to add or to overwrite.
-     * All other fields stay, also those that client-java does not know. The function is not called for updates.
-     *
-     * <p>Items of a list, such as containers, variables and mounts, are merged into the item with the same key, or else appended. So
-     * merging the same result again changes nothing. A list of plain values, such as {@code args}, is replaced; finalizers are added.
-     *
-     * @throws IllegalStateException if there is such a function already, or one for {@link #edits}, or the kind is a custom one
-     * @deprecated use {@link #edits}. A merge cannot remove or reorder anything, and overwrites a user's volume that has the name of yours
-     */
-    @Deprecated(since = "0.6.0")
-    public AdmissionWebhook<S> merges(Function<AdmissionRequest<S>, S> function) {
-        requireOnlyMutation("merges");
-        requireFirst(settings.merger(), "merges");
-        return new AdmissionWebhook<>(settings.withMerger(function));
     }
 
     /**
@@ -225,22 +203,12 @@ public final class AdmissionWebhook<S> {
         if (type.namespaced() && !kind().namespaced()) {
             throw new IllegalArgumentException(kind().kind() + " has no namespace in which to look up objects");
         }
-        if (lookups().stream().anyMatch(known -> KindRef.of(known.selection()).equals(type))) {
+        if (settings.lookups().stream().anyMatch(known -> KindRef.of(known.selection()).equals(type))) {
             throw new IllegalArgumentException(type + " is looked up twice: return all names from one function");
         }
-        var all = new ArrayList<>(lookups());
+        var all = new ArrayList<>(settings.lookups());
         all.add(lookup);
         return new AdmissionWebhook<>(settings.withLookups(all));
-    }
-
-    private void requireOnlyMutation(String method) {
-        if (settings.selector().isEmpty()) {
-            throw new IllegalStateException(method + "(...) is for built-in kinds: use defaults(...) for " + kind());
-        }
-        if ((method.equals("edits") ? settings.merger() : settings.editor()) != null) {
-            throw new IllegalStateException(
-                    "the webhook of " + kind() + " has merges(...) and edits(...): make all changes in edits");
-        }
     }
 
     private void requireCustomKind(String method) {
@@ -249,8 +217,8 @@ public final class AdmissionWebhook<S> {
         }
     }
 
-    private void requireFirst(@Nullable Object present, String method) {
-        if (present != null) {
+    private void requireFirst(Optional<?> function, String method) {
+        if (function.isPresent()) {
             throw new IllegalStateException(
                     method + "(...) was called twice for " + kind() + ": combine the two functions");
         }
@@ -269,58 +237,7 @@ public final class AdmissionWebhook<S> {
         return settings.kind();
     }
 
-    /** The function given to {@link #defaults}. */
-    public Optional<Function<AdmissionRequest<S>, S>> defaulter() {
-        return Optional.ofNullable(settings.defaulter());
-    }
-
-    /** The function given to {@link #validates}. */
-    public Optional<Function<AdmissionRequest<S>, Verdict>> validator() {
-        return Optional.ofNullable(settings.validator());
-    }
-
-    /**
-     * The function given to {@link #labels}.
-     *
-     * @hidden
-     */
-    public Optional<Function<AdmissionRequest<S>, Map<String, String>>> labeler() {
-        return Optional.ofNullable(settings.labeler());
-    }
-
-    /**
-     * The function given to {@link #validatesDeletion}.
-     *
-     * @hidden
-     */
-    public Optional<Function<AdmissionRequest<S>, Verdict>> deletionValidator() {
-        return Optional.ofNullable(settings.deletionValidator());
-    }
-
-    /**
-     * The keys given to {@link #watchesMetadata}.
-     *
-     * @hidden
-     */
-    public List<String> metadataKeys() {
-        return settings.metadataKeys();
-    }
-
-    /**
-     * The lookups, in the order in which they were added.
-     *
-     * @hidden
-     */
-    public List<Lookup<S, ?>> lookups() {
-        return settings.lookups();
-    }
-
     WebhookSettings<S> settings() {
         return settings;
-    }
-
-    /** Tells whether {@link #failOpen} was called. */
-    public boolean failsOpen() {
-        return settings.failsOpen();
     }
 }

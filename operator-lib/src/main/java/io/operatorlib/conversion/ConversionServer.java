@@ -1,12 +1,12 @@
 package io.operatorlib.conversion;
 
-import io.operatorlib.internal.kube.Names;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conversion webhook that an operator serves in each of its replicas. Start with {@link #behindService} or
@@ -18,29 +18,8 @@ import java.util.Optional;
  *
  * <p>The replicas share the certificates of their own certificate authority in a Secret. They write the authority into the
  * CRDs, and renew everything in time. The operator is ready when the API server has had an object converted.
- *
- * @param service the Service in front of the replicas, in their namespace; empty if there is a URL. An operator is not
- *     ready before its first conversion, so the Service must publish addresses that are not ready. The
- *     operator sets that itself for as long as it is needed
- * @param url where the API server reaches the webhook of an operator outside the cluster; empty if there is a Service
- * @param namespace the namespace of the Service and the Secret; empty for that of the pod
- * @param port the port that the webhook listens on, to which port 443 of the Service leads
- * @param secret the Secret with the certificates; after {@link #managedElsewhere}, the URI of their folder
- * @param certificatesFromElsewhere whether another program writes the Secret
- * @param authorityValidity how long an authority is valid; it is renewed when a third of that is left
- * @param servingValidity how long a server certificate is valid; it is renewed when a third of that is left
- * @param conversions the conversions, one for each kind
  */
-public record ConversionServer(
-        String service,
-        String url,
-        String namespace,
-        int port,
-        String secret,
-        boolean certificatesFromElsewhere,
-        Duration authorityValidity,
-        Duration servingValidity,
-        List<Conversion<?, ?>> conversions) {
+public final class ConversionServer {
     /** The path of the webhook. */
     public static final String PATH = "/convert";
 
@@ -53,42 +32,18 @@ public record ConversionServer(
     /** The usual validity of server certificates. */
     public static final Duration SERVING_VALIDITY = Duration.ofDays(90);
 
-    /** A folder takes the place of the Secret, because the components of a public record cannot become more. No name has a colon. */
-    private static final String FOLDER = "file:";
+    private final ImmutableServerSettings settings;
 
-    public ConversionServer {
-        conversions = List.copyOf(conversions);
-        if (service.isEmpty() == url.isEmpty()) {
-            throw new IllegalArgumentException("a webhook needs either a Service or a URL");
-        }
-        Names.requireLabelOrEmpty("a Service", service);
-        Names.requireLabelOrEmpty("a namespace", namespace);
-        if (!certificatesFromElsewhere || !secret.startsWith(FOLDER)) {
-            Names.requireObject("a Secret", secret);
-        }
+    private ConversionServer(ImmutableServerSettings settings) {
+        this.settings = settings;
     }
 
-    private ImmutableConversionServerDraft draft() {
-        return ImmutableConversionServerDraft.of(
-                service,
-                url,
-                namespace,
-                port,
-                secret,
-                certificatesFromElsewhere,
-                authorityValidity,
-                servingValidity,
-                conversions);
-    }
-
-    private static ConversionServer withDefaults(String service, String url, int port, String secret) {
-        return new ConversionServer(
-                service, url, "", port, secret, false, AUTHORITY_VALIDITY, SERVING_VALIDITY, List.of());
-    }
-
-    /** A webhook behind the Service with this name; its certificates are in the Secret with the same name. */
+    /**
+     * A webhook behind the Service with this name; its certificates are in the Secret with the same name. An operator is not ready before
+     * its first conversion, so it lets the Service publish addresses that are not ready for as long as that is needed.
+     */
     public static ConversionServer behindService(String name) {
-        return withDefaults(name, "", PORT, name);
+        return new ConversionServer(ImmutableServerSettings.of(name, "", PORT, name));
     }
 
     /**
@@ -103,31 +58,30 @@ public record ConversionServer(
             throw new IllegalArgumentException("the URL of a webhook must begin with https: " + url);
         }
         int port = uri.getPort() < 0 ? 443 : uri.getPort();
-        return withDefaults("", "https://" + uri.getHost() + ":" + port + PATH, port, secret);
+        return new ConversionServer(ImmutableServerSettings.of("", "https://" + uri.getHost() + ":" + port + PATH, port, secret));
     }
 
     /** Adds the conversion of a kind. */
     public ConversionServer converting(Conversion<?, ?> conversion) {
-        var all = new ArrayList<>(conversions);
+        var all = new ArrayList<>(conversions());
         all.add(conversion);
-        return draft().withConversions(all).build();
+        return new ConversionServer(settings.withConversions(all));
     }
 
-    /** Sets the namespace of the Service and the Secret. */
+    /** Sets the namespace of the Service and the Secret. The default is that of the pod. */
     public ConversionServer namespace(String otherNamespace) {
-        return draft().withNamespace(otherNamespace).build();
+        return new ConversionServer(settings.withNamespace(otherNamespace));
     }
 
     /** Sets the port to listen on; 0 stands for any free port. The default is {@link #PORT}. */
     public ConversionServer port(int other) {
-        return draft().withPort(other).build();
+        return new ConversionServer(settings.withPort(other));
     }
 
     /** Takes the certificates from a Secret that another program writes and renews, such as cert-manager. */
     public ConversionServer certificatesFrom(String otherSecret) {
-        return draft().withSecret(otherSecret)
-                .withCertificatesFromElsewhere(true)
-                .build();
+        return new ConversionServer(settings.withSecret(otherSecret)
+                .withCertificatesFromElsewhere(true).withCertificateFolder(Optional.empty()));
     }
 
     /**
@@ -137,7 +91,7 @@ public record ConversionServer(
      * @param folder where {@code tls.crt} and {@code tls.key} are mounted; changed files are loaded without a restart
      */
     public ConversionServer managedElsewhere(Path folder) {
-        return certificatesFrom(folder.toUri().toString());
+        return new ConversionServer(settings.withCertificatesFromElsewhere(true).withCertificateFolder(folder.toAbsolutePath()));
     }
 
     /**
@@ -146,13 +100,104 @@ public record ConversionServer(
      * @hidden
      */
     public Optional<Path> certificateFolder() {
-        return secret.startsWith(FOLDER) ? Optional.of(Path.of(URI.create(secret))) : Optional.empty();
+        return settings.certificateFolder();
     }
 
-    /** Sets how long new certificates are valid. */
+    /** Sets how long new certificates are valid. Each is renewed when a third of its time is left. */
     public ConversionServer validity(Duration authority, Duration serving) {
-        return draft().withAuthorityValidity(authority)
-                .withServingValidity(serving)
-                .build();
+        return new ConversionServer(settings.withAuthorityValidity(authority)
+                .withServingValidity(serving));
+    }
+
+    /** The conversions, one for each kind. */
+    public List<Conversion<?, ?>> conversions() {
+        return settings.conversions();
+    }
+
+    /**
+     * The Service in front of the replicas; empty if there is a URL.
+     *
+     * @hidden
+     */
+    public String service() {
+        return settings.service();
+    }
+
+    /**
+     * Where the API server reaches an operator outside the cluster; empty if there is a Service.
+     *
+     * @hidden
+     */
+    public String url() {
+        return settings.url();
+    }
+
+    /**
+     * The namespace of the Service and the Secret; empty if none is set.
+     *
+     * @hidden
+     */
+    public String namespace() {
+        return settings.namespace();
+    }
+
+    /**
+     * The port that the webhook listens on, to which port 443 of the Service leads.
+     *
+     * @hidden
+     */
+    public int port() {
+        return settings.port();
+    }
+
+    /**
+     * The Secret with the certificates, unless there is a {@link #certificateFolder}.
+     *
+     * @hidden
+     */
+    public String secret() {
+        return settings.secret();
+    }
+
+    /**
+     * Whether another program writes the certificates.
+     *
+     * @hidden
+     */
+    public boolean certificatesFromElsewhere() {
+        return settings.certificatesFromElsewhere();
+    }
+
+    /**
+     * How long an authority is valid.
+     *
+     * @hidden
+     */
+    public Duration authorityValidity() {
+        return settings.authorityValidity();
+    }
+
+    /**
+     * How long a server certificate is valid.
+     *
+     * @hidden
+     */
+    public Duration servingValidity() {
+        return settings.servingValidity();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ConversionServer that && settings.equals(that.settings);
+    }
+
+    @Override
+    public int hashCode() {
+        return settings.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return settings.toString();
     }
 }

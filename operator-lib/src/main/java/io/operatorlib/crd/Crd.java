@@ -10,6 +10,7 @@ import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.schema.KindSchema;
+import io.operatorlib.internal.schema.Release;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.internal.yaml.YamlWriter;
 import java.io.IOException;
@@ -44,9 +45,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #fromManifest(URL, Kind)} instead.
  */
 public final class Crd {
-    /** The annotation with the release of the operator that wrote the CRD. */
-    static final String RELEASE = "operatorlib.io/release";
-
     private final CrdVersion hub;
     private final ImmutableCrdSettings settings;
 
@@ -392,7 +390,7 @@ public final class Crd {
     }
 
     /** This CRD with the Java names that the live one has in place of Jackson's, because values are stored under them. */
-    Crd withNamesOf(LiveCrd live) {
+    Crd withNamesOf(CrdManifest live) {
         if (!isGenerated() || versions().stream().noneMatch(version -> InstalledSchema.decidesNames(version.kind()))) {
             return this;
         }
@@ -401,16 +399,15 @@ public final class Crd {
     }
 
     /** This CRD with the conditions of a hub in each spoke that has them in the live one, so that a rollback can write a status. */
-    Crd withConditionsOf(LiveCrd live) {
+    Crd withConditionsOf(CrdManifest live) {
         if (!isGenerated()) {
             return this;
         }
-        var installed = new CrdManifest(live.json());
         var own = manifest();
         List<CrdVersion> spokes = settings.spokes().stream()
                 .map(spoke -> {
                     String version = spoke.kind().version();
-                    return KindSchema.losesHubConditions(installed.schema(version), own.schema(version))
+                    return KindSchema.losesHubConditions(live.schema(version), own.schema(version))
                             ? spoke.asFormerHub()
                             : spoke;
                 })
@@ -432,18 +429,6 @@ public final class Crd {
     /** The manifest, which the caller must not change. */
     CrdManifest manifest() {
         return new CrdManifest(sharedTree());
-    }
-
-    boolean adopts() {
-        return settings.adopting();
-    }
-
-    int schemaRevision() {
-        return settings.revision();
-    }
-
-    Optional<Release> release() {
-        return settings.release();
     }
 
     /** The manifest in YAML: identical, byte for byte, for the same types. */
@@ -479,7 +464,7 @@ public final class Crd {
 
     private void annotate(JsonObject metadata) {
         JsonObject annotations = Json.object(metadata, "annotations");
-        settings.release().ifPresent(of -> annotations.addProperty(RELEASE, of.text()));
+        settings.release().ifPresent(of -> annotations.addProperty(Release.ANNOTATION, of.text()));
         if (settings.revision() != SchemaRevision.NONE) {
             annotations.addProperty(SchemaRevision.ANNOTATION, String.valueOf(settings.revision()));
             // a given manifest may have further options, such as ServerSideApply=true

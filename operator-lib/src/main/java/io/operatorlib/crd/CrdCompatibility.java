@@ -2,6 +2,7 @@ package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange.Impact;
+import io.operatorlib.internal.crd.CrdReports;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.CrdFiles;
@@ -9,7 +10,6 @@ import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
 import io.operatorlib.internal.schema.ForeignSchemas;
 import io.operatorlib.internal.schema.SchemaChange;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +45,7 @@ public record CrdCompatibility(List<CrdChange> changes) {
     public static CrdCompatibility between(String before, Crd after) {
         JsonObject former = parseJson(before)
                 .orElseGet(() -> CrdFiles.find(before, after.name()).json());
-        return of(findChanges(former, after).stream()
+        return CrdReports.of(findChanges(former, after).stream()
                 .map(change -> change.excuseIf(change.needsConversion()))
                 .toList());
     }
@@ -56,7 +56,7 @@ public record CrdCompatibility(List<CrdChange> changes) {
      * @param before if it has a status, the versions in which objects are stored are read from it
      */
     public static CrdCompatibility between(String before, String after) {
-        return between(parseOne(before), parseOne(after));
+        return CrdReports.between(parseOne(before), parseOne(after));
     }
 
     private static JsonObject parseOne(String text) {
@@ -79,10 +79,6 @@ public record CrdCompatibility(List<CrdChange> changes) {
         }
     }
 
-    static CrdCompatibility of(List<SchemaChange> changes) {
-        return new CrdCompatibility(changes.stream().map(SchemaChange::toPublic).toList());
-    }
-
     static List<SchemaChange> findChanges(JsonObject before, Crd after) {
         List<SchemaChange> all = new DefinitionDiff(before, after.tree()).changes();
         if (all.isEmpty() || !after.isGenerated()) {
@@ -92,7 +88,7 @@ public record CrdCompatibility(List<CrdChange> changes) {
                 .flatMap(version -> version.formerFields().stream())
                 .collect(Collectors.toSet());
         Set<SchemaChange> chosen = Set.copyOf(
-                after.adopts() && ForeignSchemas.isForeign(before)
+                after.settings().adopting() && ForeignSchemas.isForeign(before)
                         ? new DefinitionDiff(ForeignSchemas.withConventions(before, after.tree()), after.tree())
                                 .changes()
                         : all);
@@ -101,10 +97,6 @@ public record CrdCompatibility(List<CrdChange> changes) {
                         ? change.excuseAs("field removed, which the operator computes")
                         : change.excuseIf(!chosen.contains(change)))
                 .toList();
-    }
-
-    static CrdCompatibility between(JsonObject before, JsonObject after) {
-        return of(new DefinitionDiff(before, after).changes());
     }
 
     /** Tells whether the two are the same, apart from their metadata and what the API server adds. */
@@ -128,13 +120,5 @@ public record CrdCompatibility(List<CrdChange> changes) {
         return changes.stream()
                 .map(change -> change.impact().name().toLowerCase(Locale.ROOT) + " " + change)
                 .collect(Collectors.joining("\n"));
-    }
-
-    /** The changes with these impacts, in one line. */
-    String summary(Impact... impacts) {
-        return changes.stream()
-                .filter(change -> Arrays.asList(impacts).contains(change.impact()))
-                .map(CrdChange::toString)
-                .collect(Collectors.joining("; "));
     }
 }

@@ -1,6 +1,7 @@
 package io.operatorlib.crd;
 
 import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.schema.Release;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -27,7 +28,7 @@ abstract class CrdSettings {
     /** The operator's own conversion of an object in JSON to the hub; empty unless the operator applies the CRD. */
     abstract Optional<UnaryOperator<String>> toHub();
 
-    /** Whether an operator has this CRD. Only then does the {@link PromotionCheck} read its resources. */
+    /** Whether an operator has this CRD. Only then does the registration read its resources before the storage version changes. */
     @Value.Default
     boolean operated() {
         return false;

@@ -8,6 +8,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.crd.CrdVersionSettings.Column;
 import io.operatorlib.crd.CrdVersionSettings.Scale;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.SchemaRule;
@@ -108,7 +109,7 @@ public final class CrdVersion {
         return with(settings.withServed(false));
     }
 
-    CrdVersion withNamesOf(LiveCrd live) {
+    CrdVersion withNamesOf(CrdManifest live) {
         return with(settings.withNames(settings.names()
                 .plus(InstalledSchema.inCrd(kind, live.json()).findJavaNames().keySet())));
     }

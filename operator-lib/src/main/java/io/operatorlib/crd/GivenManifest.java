@@ -7,6 +7,7 @@ import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.CrdFiles;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
+import io.operatorlib.internal.schema.Release;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -14,7 +15,7 @@ import java.util.function.Predicate;
 record GivenManifest(CrdManifest manifest, Kind<?, ?> hub) {
     /** They describe one cluster, and are in a file that was saved from {@code kubectl get}. */
     private static final Set<String> OF_A_CLUSTER =
-            Set.of("kubectl.kubernetes.io/last-applied-configuration", MigrationProgress.ANNOTATION);
+            Set.of("kubectl.kubernetes.io/last-applied-configuration", CrdManifest.MIGRATION_PROGRESS);
 
     /** @throws IllegalArgumentException if the text has no CRD that stores this kind */
     static GivenManifest parse(String text, Kind<?, ?> hub) {
@@ -50,7 +51,7 @@ record GivenManifest(CrdManifest manifest, Kind<?, ?> hub) {
                         .map(this::toSpoke)
                         .toList())
                 .withRevision(Math.toIntExact(SchemaRevision.of(manifest.json())))
-                .withRelease(new LiveCrd(manifest.json()).release())
+                .withRelease(Release.in(manifest.json()))
                 .withDropped(DroppedFields.in(manifest.json()).paths());
     }
 

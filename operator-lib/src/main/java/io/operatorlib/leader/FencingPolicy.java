@@ -73,22 +73,6 @@ public record FencingPolicy(LeaderElection election, String serviceAccount, List
      * {@code <namespace>.<Lease>-fence}.
      */
     public String yaml() {
-        return render(election.namespace() + "." + election.name());
-    }
-
-    /**
-     * The policy and its binding, named {@code <Lease>-fence}.
-     *
-     * @deprecated installations in different namespaces replace each other's policy; use {@link #yaml()}
-     */
-    @Deprecated(since = "0.2.0")
-    public String manifest() {
-        // not in the log, which may share standard output with this text
-        return render(election.name())
-                + "# An installation in another namespace would replace this policy. FencingPolicy.yaml() gives each its own.\n";
-    }
-
-    private String render(String name) {
         // The API server looks for the Lease before it evaluates matchConditions. So parameterNotFoundAction: Deny
         // would refuse the writes of all users before the operator's first start, and after its removal.
         return """
@@ -131,7 +115,7 @@ public record FencingPolicy(LeaderElection election, String serviceAccount, List
                     namespace: %5$s
                     parameterNotFoundAction: Allow
                 """.formatted(
-                        YamlWriter.text(name + "-fence"),
+                        YamlWriter.text(election.namespace() + "." + election.name() + "-fence"),
                         rules.stream().map(FencingPolicy::formatRule).collect(Collectors.joining("\n")),
                         serviceAccount,
                         YamlWriter.text(election.name()),

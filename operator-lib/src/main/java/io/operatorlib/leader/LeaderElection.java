@@ -2,6 +2,8 @@ package io.operatorlib.leader;
 
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a leader election with a Lease. Start with {@link #lease}. An immutable value.
@@ -10,20 +12,11 @@ import java.time.Duration;
  * operator.leaderElection(LeaderElection.lease("site-operator").leaseDuration(Duration.ofSeconds(30)))
  * }</pre>
  *
- * <p>The leader renews the Lease at least every {@code retry}. It stops writing when four fifths of {@code duration} have passed
- * since the last successful renewal began. Another candidate takes the Lease when all of {@code duration} has passed
+ * <p>The leader renews the Lease at least once in each {@link #retryPeriod}. It stops writing when four fifths of the {@link #leaseDuration} have passed
+ * since the last successful renewal began. Another candidate takes the Lease when all of that duration has passed
  * without a renewal. The time between is the {@link #margin}, for clocks of different speed and for requests on their way.
- *
- * @param name the name of the Lease
- * @param namespace the namespace of the Lease; empty for that of the pod, or {@code default} outside a cluster
- * @param duration how long the Lease is valid after a renewal, in whole seconds
- * @param retry how often the leader renews the Lease, and how often at least the other candidates read it
- * @param identity the beginning of the identity in the Lease; empty for the name of the pod or the host
- * @param exclusive whether no two processes have that identity at the same time, as successive containers of one pod: then
- *     the Lease of an earlier one is taken at once
  */
-public record LeaderElection(
-        String name, String namespace, Duration duration, Duration retry, String identity, boolean exclusive) {
+public final class LeaderElection {
     /** The usual default in Kubernetes. A shorter outage of the API server does not move the Lease. */
     public static final Duration DURATION = Duration.ofSeconds(15);
 
@@ -38,7 +31,15 @@ public record LeaderElection(
     /** The length that is left for the identity in a Lease, after its random suffix. */
     private static final int MAX_IDENTITY_LENGTH = 200;
 
-    public LeaderElection {
+    private final String name;
+    private final String namespace;
+    private final Duration duration;
+    private final Duration retry;
+    private final String identity;
+    private final boolean exclusive;
+
+    public LeaderElection(
+            String name, String namespace, Duration duration, Duration retry, String identity, boolean exclusive) {
         if (name.isBlank()) {
             throw new IllegalArgumentException("a lease needs a name");
         }
@@ -59,6 +60,12 @@ public record LeaderElection(
         if (identity.length() > MAX_IDENTITY_LENGTH) {
             throw new IllegalArgumentException("an identity may have " + MAX_IDENTITY_LENGTH + " characters at most");
         }
+        this.name = name;
+        this.namespace = namespace;
+        this.duration = duration;
+        this.retry = retry;
+        this.identity = identity;
+        this.exclusive = exclusive;
     }
 
     /**
@@ -70,7 +77,7 @@ public record LeaderElection(
         return new LeaderElection(name, "", DURATION, RETRY, "", false);
     }
 
-    /** Sets the Lease's namespace. */
+    /** Sets the Lease's namespace. The default is that of the pod, or {@code default} outside a cluster. */
     public LeaderElection namespace(String otherNamespace) {
         return new LeaderElection(name, otherNamespace, duration, retry, identity, exclusive);
     }
@@ -85,7 +92,7 @@ public record LeaderElection(
         return new LeaderElection(name, namespace, duration, time, identity, exclusive);
     }
 
-    /** Sets what the holder's identity in the Lease begins with. */
+    /** Sets what the holder's identity in the Lease begins with. The default is the name of the pod or the host. */
     public LeaderElection identity(String otherIdentity) {
         return new LeaderElection(name, namespace, duration, retry, otherIdentity, false);
     }
@@ -106,5 +113,85 @@ public record LeaderElection(
     /** How long a leader may write after the beginning of its last renewal. */
     public Duration validity() {
         return duration.minus(margin());
+    }
+
+    /**
+     * The same settings for the Lease of a shard.
+     *
+     * @hidden
+     */
+    public LeaderElection ofShard(String shard) {
+        return new LeaderElection(name + "-" + shard, namespace, duration, retry, identity, exclusive);
+    }
+
+    /** The name of the Lease. */
+    public String name() {
+        return name;
+    }
+
+    /**
+     * The namespace of the Lease; empty if none is set.
+     *
+     * @hidden
+     */
+    public String namespace() {
+        return namespace;
+    }
+
+    /**
+     * How long the Lease is valid after a renewal.
+     *
+     * @hidden
+     */
+    public Duration duration() {
+        return duration;
+    }
+
+    /**
+     * The {@link #retryPeriod}.
+     *
+     * @hidden
+     */
+    public Duration retry() {
+        return retry;
+    }
+
+    /**
+     * The beginning of the identity in the Lease; empty if none is set.
+     *
+     * @hidden
+     */
+    public String identity() {
+        return identity;
+    }
+
+    /**
+     * Whether no two processes have the identity at the same time; see {@link #asPod}.
+     *
+     * @hidden
+     */
+    public boolean exclusive() {
+        return exclusive;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LeaderElection that
+                && name.equals(that.name)
+                && namespace.equals(that.namespace)
+                && duration.equals(that.duration)
+                && retry.equals(that.retry)
+                && identity.equals(that.identity)
+                && exclusive == that.exclusive;
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, namespace, duration, retry, identity, exclusive);
+    }
+
+    @Override
+    public String toString() {
+        return "the Lease " + (namespace.isEmpty() ? name : namespace + "/" + name) + " of " + duration;
     }
 }

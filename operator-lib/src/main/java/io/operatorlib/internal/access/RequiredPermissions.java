@@ -1,5 +1,7 @@
 package io.operatorlib.internal.access;
 
+import static io.operatorlib.admission.AdmissionInternals.settingsOf;
+
 import io.kubernetes.client.openapi.models.V1DaemonSet;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -134,7 +136,7 @@ public final class RequiredPermissions {
             }
         }
         for (AdmissionWebhook<?> webhook : webhooks) {
-            webhook.lookups().forEach(lookup -> require(KindRef.of(lookup.selection()), "", List.of("get")));
+            settingsOf(webhook).lookups().forEach(lookup -> require(KindRef.of(lookup.selection()), "", List.of("get")));
         }
     }
 

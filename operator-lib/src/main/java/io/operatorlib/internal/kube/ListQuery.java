@@ -1,5 +1,8 @@
 package io.operatorlib.internal.kube;
 
+import com.google.common.base.Joiner;
+import java.util.SortedMap;
+
 /**
  * The objects to list or watch.
  *
@@ -15,6 +18,15 @@ public record ListQuery(KindRef kind, String namespace, String labels, String fi
 
     public static ListQuery all(KindRef kind) {
         return new ListQuery(kind, "", "", "", false);
+    }
+
+    /** The objects that have the labels and the fields of a selection. */
+    public static ListQuery matching(KindRef kind, SortedMap<String, String> labels, SortedMap<String, String> fields) {
+        return all(kind).labelled(join(labels).replace("=" + ANY_VALUE, "")).where(join(fields));
+    }
+
+    private static String join(SortedMap<String, String> wanted) {
+        return Joiner.on(',').withKeyValueSeparator('=').join(wanted);
     }
 
     public ListQuery in(String otherNamespace) {

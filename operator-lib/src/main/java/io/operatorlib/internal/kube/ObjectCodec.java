@@ -16,6 +16,8 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,6 +28,18 @@ import java.util.Optional;
 public final class ObjectCodec {
 
     private ObjectCodec() {}
+
+    /** The server stores {@code stringData} as {@code data}, but records the former as applied: no key could be removed. */
+    public static void moveStringData(JsonObject secret) {
+        if (secret.remove("stringData") instanceof JsonObject texts && !texts.isEmpty()) {
+            JsonObject data = Json.object(secret, "data");
+            for (String key : texts.keySet()) {
+                byte[] bytes = Json.text(texts, key).getBytes(StandardCharsets.UTF_8);
+                data.addProperty(key, Base64.getEncoder().encodeToString(bytes));
+            }
+            secret.add("data", data);
+        }
+    }
 
     /** A new object without a class of its own. */
     public static DynamicKubernetesObject untyped(UntypedKind kind, V1ObjectMeta metadata, Map<String, ?> fields) {

@@ -9,6 +9,9 @@ import java.util.List;
 
 /** What the manifest of a CRD says about its versions. */
 public record CrdManifest(JsonObject json) {
+    /** The annotation in which a storage migration keeps its progress. */
+    public static final String MIGRATION_PROGRESS = "operatorlib.io/storage-migration";
+
     public static final KindRef KIND =
             new KindRef("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", false);
 

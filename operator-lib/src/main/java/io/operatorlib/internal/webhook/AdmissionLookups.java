@@ -48,12 +48,12 @@ final class AdmissionLookups {
     }
 
     /** The objects are read on first use, so a lookup that fails affects only the functions that need it. */
-    <S> AdmissionRequest<S> addTo(AdmissionRequest<S> request, AdmissionWebhook.Lookup<S, ?> lookup) {
+    <S> AdmissionRequest<S> addTo(AdmissionRequest<S> request, WebhookSettings.Lookup<S, ?> lookup) {
         return request.withLookup(lookup.selection(), Suppliers.memoize(() -> read(request, lookup)));
     }
 
     private <S, O extends KubernetesObject> List<KubernetesObject> read(
-            AdmissionRequest<S> request, AdmissionWebhook.Lookup<S, O> lookup) {
+            AdmissionRequest<S> request, WebhookSettings.Lookup<S, O> lookup) {
         KindRef kind = KindRef.of(lookup.selection());
         var names = new TreeSet<>(lookup.names().apply(request));
         if (names.size() > MAX_NAMES) {

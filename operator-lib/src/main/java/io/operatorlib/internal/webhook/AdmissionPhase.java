@@ -1,7 +1,6 @@
 package io.operatorlib.internal.webhook;
 
-import static io.operatorlib.admission.AdmissionInternals.editorOf;
-import static io.operatorlib.admission.AdmissionInternals.mergerOf;
+import static io.operatorlib.admission.AdmissionInternals.settingsOf;
 import static io.operatorlib.admission.AdmissionInternals.selectorOf;
 
 import com.google.gson.JsonObject;
@@ -50,8 +49,8 @@ public enum AdmissionPhase {
     }
 
     /**
-     * What a webhook does in this phase, and to which resource, as in {@code validate.sites.example.com}. A move from {@code merges} to {@code edits}
-     * keeps the name, by which the entry keeps what a platform has added to it.
+     * What a webhook does in this phase, and to which resource, as in {@code validate.sites.example.com}. Installed configurations have these
+     * names, by which an entry keeps what a platform has added to it.
      */
     String nameOf(AdmissionWebhook<?> webhook) {
         return (this == DEFAULT && !selectorOf(webhook).isEmpty() ? "merge" : verb) + "." + resourceOf(webhook);
@@ -64,16 +63,15 @@ public enum AdmissionPhase {
     }
 
     boolean getsDeletions(AdmissionWebhook<?> webhook) {
-        return this == VALIDATE && webhook.deletionValidator().isPresent();
+        return this == VALIDATE && settingsOf(webhook).deletionValidator().isPresent();
     }
 
     /** Tells whether the webhook has a function for creations and updates in this phase. */
     boolean usedBy(AdmissionWebhook<?> webhook) {
         return this == DEFAULT
-                ? webhook.defaulter().isPresent()
-                        || webhook.labeler().isPresent()
-                        || mergerOf(webhook).isPresent()
-                        || editorOf(webhook).isPresent()
-                : webhook.validator().isPresent();
+                ? settingsOf(webhook).defaulter().isPresent()
+                        || settingsOf(webhook).labeler().isPresent()
+                        || settingsOf(webhook).editor().isPresent()
+                : settingsOf(webhook).validator().isPresent();
     }
 }

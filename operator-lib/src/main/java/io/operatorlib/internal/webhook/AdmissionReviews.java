@@ -1,7 +1,6 @@
 package io.operatorlib.internal.webhook;
 
-import static io.operatorlib.admission.AdmissionInternals.editorOf;
-import static io.operatorlib.admission.AdmissionInternals.mergerOf;
+import static io.operatorlib.admission.AdmissionInternals.settingsOf;
 import static io.operatorlib.admission.AdmissionInternals.selectorOf;
 
 import com.google.gson.JsonArray;
@@ -13,7 +12,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionRequest;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
-import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.DroppedValues;
@@ -148,7 +146,7 @@ public final class AdmissionReviews {
             case "UPDATE" ->
                 !changesSpec(request, selected)
                         && webhook.stream()
-                                .flatMap(own -> own.metadataKeys().stream())
+                                .flatMap(own -> settingsOf(own).metadataKeys().stream())
                                 .noneMatch(key -> changes(request, "metadata", "labels", key)
                                         || changes(request, "metadata", "annotations", key));
             // the garbage collector repeats a deletion that was allowed
@@ -193,12 +191,10 @@ public final class AdmissionReviews {
                                                             : "")));
         }
         try {
-            var validator = isDeletion(request) ? webhook.deletionValidator() : webhook.validator();
+            var validator = isDeletion(request) ? settingsOf(webhook).deletionValidator() : settingsOf(webhook).validator();
             return phase == AdmissionPhase.DEFAULT
                     ? mutate(webhook, typed, request)
                     : response(request, result(validator.orElseThrow().apply(typed)));
-        } catch (ObjectMerge.ConflictException e) {
-            return response(request, Verdict.allow().deny("spec", String.valueOf(e.getMessage())));
         } catch (AdmissionLookups.FailedException e) {
             return deny(503, "ServiceUnavailable", String.valueOf(e.getMessage()));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
@@ -211,7 +207,7 @@ public final class AdmissionReviews {
     }
 
     private <S> AdmissionRequest<S> withLookups(AdmissionWebhook<S> webhook, AdmissionRequest<S> request) {
-        for (AdmissionWebhook.Lookup<S, ?> lookup : webhook.lookups()) {
+        for (WebhookSettings.Lookup<S, ?> lookup : settingsOf(webhook).lookups()) {
             request = lookups.orElseThrow().addTo(request, lookup);
         }
         return request;
@@ -260,7 +256,7 @@ public final class AdmissionReviews {
     private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review) {
         JsonObject sent = subjectOf(review);
         var patch = new JsonArray();
-        webhook.defaulter().ifPresent(defaulter -> {
+        settingsOf(webhook).defaulter().ifPresent(defaulter -> {
             // encoded first, because the function may change model objects of client-java in place
             JsonElement before = codec.encode(request.spec(), webhook.kind().spec());
             JsonElement after = codec.encode(
@@ -271,15 +267,12 @@ public final class AdmissionReviews {
                 sent.add("spec", spec);
             }
         });
-        mergerOf(webhook)
-                .ifPresent(merger -> patch.addAll(
-                        replace(sent, ObjectMerge.merge(sent, codec.encodeObject(result(merger.apply(request)))))));
-        editorOf(webhook).ifPresent(editor -> {
+        settingsOf(webhook).editor().ifPresent(editor -> {
             JsonObject before = codec.encodeObject(request.spec());
             JsonObject after = encodeEdited(editor, request);
             patch.addAll(replace(sent, SpecChanges.applyByKeys(sent, before, after)));
         });
-        webhook.labeler().ifPresent(labeler -> {
+        settingsOf(webhook).labeler().ifPresent(labeler -> {
             AdmissionRequest<S> defaulted =
                     patch.isEmpty() ? request : withLookups(webhook, typed(webhook.kind(), review));
             JsonObject before = Json.object(sent, "metadata", "labels");

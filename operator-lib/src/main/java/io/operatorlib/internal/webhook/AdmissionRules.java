@@ -1,14 +1,12 @@
 package io.operatorlib.internal.webhook;
 
-import static io.operatorlib.admission.AdmissionInternals.editorOf;
-import static io.operatorlib.admission.AdmissionInternals.isReinvoked;
+import static io.operatorlib.admission.AdmissionInternals.settingsOf;
 import static io.operatorlib.admission.AdmissionInternals.selectorOf;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.admission.AdmissionWebhook;
-import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Names;
 import java.util.ArrayDeque;
@@ -212,13 +210,13 @@ public record AdmissionRules(
         entry.add("namespaceSelector", namespaceSelector(selected.isPresent() ? excluded : List.of()));
         entry.add("objectSelector", selected.map(SelectedObjects::selector).orElseGet(JsonObject::new));
         entry.addProperty("matchPolicy", "Equivalent");
-        entry.addProperty("failurePolicy", webhook.failsOpen() ? "Ignore" : "Fail");
+        entry.addProperty("failurePolicy", settingsOf(webhook).failsOpen() ? "Ignore" : "Fail");
         entry.addProperty("sideEffects", "None");
         entry.addProperty("timeoutSeconds", TIMEOUT_SECONDS);
         entry.add("admissionReviewVersions", Json.array(List.of("v1")));
         // for other functions, the policy is left to administrators
-        if (phase == AdmissionPhase.DEFAULT && editorOf(webhook).isPresent()) {
-            entry.addProperty("reinvocationPolicy", isReinvoked(webhook) ? "IfNeeded" : "Never");
+        if (phase == AdmissionPhase.DEFAULT && settingsOf(webhook).editor().isPresent()) {
+            entry.addProperty("reinvocationPolicy", settingsOf(webhook).reinvoked() ? "IfNeeded" : "Never");
         }
         return entry;
     }
@@ -258,7 +256,7 @@ public record AdmissionRules(
     }
 
     private static String orMetadataChanges(AdmissionWebhook<?> webhook) {
-        return webhook.metadataKeys().stream()
+        return settingsOf(webhook).metadataKeys().stream()
                 .flatMap(key -> Stream.of(".metadata.labels", ".metadata.annotations")
                         .map(map ->
                                 " || " + readEntry("object" + map, key) + " != " + readEntry("oldObject" + map, key)))

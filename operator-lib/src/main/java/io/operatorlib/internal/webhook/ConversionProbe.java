@@ -3,7 +3,6 @@ package io.operatorlib.internal.webhook;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.conversion.Conversion;
-import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;

@@ -2,7 +2,6 @@ package io.operatorlib.internal.webhook;
 
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;

@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine.crds;
 
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdFollower;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Caches;

@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.crds.migration;
 
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdInternals;
-import io.operatorlib.crd.StorageMigration;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.InstalledCrds;
 import io.operatorlib.internal.json.CodecException;

@@ -1,8 +1,15 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdChange.Impact;
-import io.operatorlib.internal.engine.crds.DeletedCrds;
+import io.operatorlib.crd.CrdInternals;
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.internal.crd.CrdClient;
+import io.operatorlib.internal.crd.CrdException;
+import io.operatorlib.internal.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdReports;
+import io.operatorlib.internal.crd.LiveCrd;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
@@ -34,8 +41,6 @@ import org.slf4j.Logger;
  *
  * <p>An object that another client writes while the CRD is incomplete loses the missing fields; with a
  * {@link Crd#revision}, the operator reports that. Without the permission to read the CRD nothing is followed.
- *
- * @hidden
  */
 public final class CrdFollower {
     /** A connection may break without notice: the CRD is read again after this time. */
@@ -66,8 +71,6 @@ public final class CrdFollower {
 
     /**
      * Receives the state of the CRD, in the follower's thread.
-     *
-     * @hidden
      */
     public interface Listener {
         /** Receives the installed CRD in JSON whenever it has been read, before anything follows from it. */
@@ -89,8 +92,6 @@ public final class CrdFollower {
 
     /**
      * Completes a CRD with what is known only while the operator runs, such as certificates.
-     *
-     * @hidden
      */
     @FunctionalInterface
     public interface Source {
@@ -129,7 +130,7 @@ public final class CrdFollower {
                     // the operator goes on writing the names with which it has started, whatever replaces that CRD
                     LiveCrd named = first.orElse(live.get());
                     first = Optional.of(named);
-                    known = check(crd.withNamesOf(named), () -> source.get().withNamesOf(named), live.get(), known);
+                    known = check(new CrdInternals(crd).withNamesOf(named.manifest()), () -> new CrdInternals(source.get()).withNamesOf(named.manifest()), live.get(), known);
                 }
             } catch (ApiException e) {
                 if (e.code() == 403) {
@@ -155,7 +156,7 @@ public final class CrdFollower {
         }
         boolean first = known.needed().isEmpty();
         listener.incomplete("");
-        String lost = CrdCompatibility.between(now.needed(), live.json()).summary(Impact.BREAKING);
+        String lost = CrdReports.summarize(CrdReports.between(now.needed(), live.json()), Impact.BREAKING);
         LOG.error(
                 "a CRD was changed and lacks something that it had crd={} by={} lost=\"{}\"",
                 crd,
@@ -179,8 +180,9 @@ public final class CrdFollower {
 
     /** Compares the live CRD with what the operator needs. At startup that may be less than its own CRD has. */
     private Known compare(Crd crd, LiveCrd live, Known known) {
-        JsonObject own = crd.withConditionsOf(live).tree();
-        if (CrdCompatibility.between(own, live.json()).compatible()) {
+        Crd adapted = new CrdInternals(crd).withConditionsOf(live.manifest());
+        JsonObject own = new CrdInternals(adapted).tree();
+        if (CrdReports.between(own, live.json()).compatible()) {
             return new Known(own, true);
         }
         boolean first = known.needed().isEmpty();
@@ -194,7 +196,7 @@ public final class CrdFollower {
         }
         return new Known(
                 known.needed(),
-                CrdCompatibility.between(known.needed(), live.json()).compatible());
+                CrdReports.between(known.needed(), live.json()).compatible());
     }
 
     /** Restores the CRD, after a pause if it was restored recently. Returns the reason if that is not possible. */

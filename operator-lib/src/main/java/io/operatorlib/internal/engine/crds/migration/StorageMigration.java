@@ -1,8 +1,10 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.engine.crds.migration;
 
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.crd.ResourcePages;
 import io.operatorlib.internal.engine.crds.RewriteCheck;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -47,8 +49,6 @@ import org.slf4j.Logger;
  * <p>Objects are written one at a time. Each write is followed by a pause as long as the write took, and at least
  * 5 ms, so a busy server gets fewer requests. If an object would lose a value, the API server refuses it, or the write
  * fails five times, the object is named and the run ends without shortening {@code status.storedVersions}.
- *
- * @hidden
  */
 public final class StorageMigration {
     /** The time that several API servers may need until each uses the storage version of a changed CRD. */
@@ -71,7 +71,6 @@ public final class StorageMigration {
      * @param complete whether no object is stored in another version any more
      * @param written the number of objects for which this run has requested a write
      * @param refused the first objects that were refused, each with the reason
-     * @hidden
      */
     public record Report(boolean complete, long written, List<String> refused) {
         public Report {

@@ -1,8 +1,9 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.engine.crds.migration;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdManifest;
 import java.util.Optional;
 
 /**
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param done how many objects the recorded pages had
  */
 record MigrationProgress(String to, long generation, String next, int refused, long done) {
-    static final String ANNOTATION = "operatorlib.io/storage-migration";
+    static final String ANNOTATION = CrdManifest.MIGRATION_PROGRESS;
 
     /** The start of a migration, for the current generation of a CRD. */
     static MigrationProgress beginning(JsonObject crd, String to) {

@@ -1,7 +1,10 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.schema;
 
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -9,12 +12,15 @@ import java.util.regex.Pattern;
  * A release of an operator, in the order of semantic versioning: {@code 1.9.0} before {@code 1.10.0-rc.1} before
  * {@code 1.10.0}. What follows a plus sign does not count.
  */
-record Release(String text, List<Long> numbers, List<String> preview) implements Comparable<Release> {
+public record Release(String text, List<Long> numbers, List<String> preview) implements Comparable<Release> {
+    /** The annotation with the release of the operator that wrote the CRD. */
+    public static final String ANNOTATION = "operatorlib.io/release";
+
     private static final Pattern FORM =
             Pattern.compile("v?(\\d{1,18}(?:\\.\\d{1,18})*)(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?");
 
     /** Parses a release. */
-    static Release of(String text) {
+    public static Release of(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException("not a release such as 1.4.0: \"" + text + "\"");
@@ -24,6 +30,12 @@ record Release(String text, List<Long> numbers, List<String> preview) implements
                 text,
                 Arrays.stream(matcher.group(1).split("\\.")).map(Long::valueOf).toList(),
                 preview == null ? List.of() : List.of(preview.split("\\.")));
+    }
+
+    /** The release that wrote a CRD; empty if the annotation is missing or cannot be parsed. */
+    public static Optional<Release> in(JsonObject crd) {
+        String text = Json.text(crd, "metadata", "annotations", ANNOTATION);
+        return readable(text) ? Optional.of(of(text)) : Optional.empty();
     }
 
     static boolean readable(String text) {

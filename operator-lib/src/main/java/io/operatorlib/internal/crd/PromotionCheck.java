@@ -1,6 +1,8 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.crd;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -33,11 +35,11 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
     /** @throws CrdException if a resource cannot be read in the new hub */
     void run() {
         String hub = crd.kind().version();
-        if (!crd.settings().operated() || live.storage().equals(hub)) {
+        if (!new CrdInternals(crd).isOperated() || live.storage().equals(hub)) {
             return;
         }
         try {
-            List<String> failures = crd.settings().toHub().map(this::convertAll).orElseGet(this::listInHub);
+            List<String> failures = new CrdInternals(crd).toHub().map(this::convertAll).orElseGet(this::listInHub);
             if (!failures.isEmpty()) {
                 throw new CrdException("the CRD " + crd.name() + " keeps its storage version " + live.storage()
                         + ", because these resources cannot be read in " + hub + ":\n  " + String.join("\n  ", failures)
@@ -81,7 +83,7 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
                 && Stream.of("service", "url")
                         .allMatch(key -> Json.equal(
                                 Json.at(live.conversion(), "webhook", "clientConfig", key),
-                                Json.at(crd.manifest().conversion(), "webhook", "clientConfig", key)));
+                                Json.at(new CrdInternals(crd).manifest().conversion(), "webhook", "clientConfig", key)));
         try {
             if (sameWebhook && live.serves(crd.kind().version())) {
                 list(crd.kind().version(), resource -> {});

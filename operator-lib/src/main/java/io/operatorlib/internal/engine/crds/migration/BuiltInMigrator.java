@@ -1,4 +1,4 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.engine.crds.migration;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;

@@ -1,10 +1,12 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.crd;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -20,7 +22,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Reads, writes and watches CRDs. */
-final class CrdClient {
+public final class CrdClient {
     private static final KindRef REVIEWS =
             new KindRef("authorization.k8s.io", "v1", "SelfSubjectAccessReview", "selfsubjectaccessreviews", false);
 
@@ -37,16 +39,16 @@ final class CrdClient {
     private final KubeClient client;
     private final String fieldManager;
 
-    CrdClient(KubeApi api, String fieldManager) {
+    public CrdClient(KubeApi api, String fieldManager) {
         this.client = new KubeClient(api);
         this.fieldManager = fieldManager;
     }
 
-    KubeClient objects() {
+    public KubeClient objects() {
         return client;
     }
 
-    Optional<LiveCrd> find(Crd crd) {
+    public Optional<LiveCrd> find(Crd crd) {
         return client.find(CrdManifest.KIND, new ResourceKey("", crd.name())).map(LiveCrd::new);
     }
 
@@ -76,13 +78,13 @@ final class CrdClient {
     }
 
     private LiveCrd apply(Crd crd, String resourceVersion) {
-        JsonObject tree = crd.tree();
+        JsonObject tree = new CrdInternals(crd).tree();
         Json.object(tree, "metadata").addProperty("resourceVersion", resourceVersion);
         return new LiveCrd(client.apply(CrdManifest.KIND, new ResourceKey("", crd.name()), tree, fieldManager, true));
     }
 
     /** Tells whether this client may write the CRD, according to an access review. */
-    boolean mayWrite(Crd crd) {
+    public boolean mayWrite(Crd crd) {
         var attributes = new JsonObject();
         attributes.addProperty("group", CrdManifest.KIND.group());
         attributes.addProperty("resource", CrdManifest.KIND.plural());
@@ -110,7 +112,7 @@ final class CrdClient {
      *
      * @return the changed CRD; empty if it did not change in that time, or if this client may not watch it
      */
-    Optional<LiveCrd> next(LiveCrd known, Duration atMost) throws InterruptedException {
+    public Optional<LiveCrd> next(LiveCrd known, Duration atMost) throws InterruptedException {
         try (ApiWatch watch = watch(known, known.resourceVersion(), atMost)) {
             return watch.next(atMost) instanceof ApiWatch.Line line ? parseChange(line.json()) : Optional.empty();
         } catch (ApiException e) {
@@ -125,7 +127,7 @@ final class CrdClient {
      * <p>The resource version of a CRD that does not change expires on the server. The watch then starts at the most
      * recent state, and its first event is the current CRD.
      */
-    void awaitChange(LiveCrd known, Duration atMost, Scheduler scheduler) throws InterruptedException {
+    public void awaitChange(LiveCrd known, Duration atMost, Scheduler scheduler) throws InterruptedException {
         long began = scheduler.nanoTime();
         boolean ended = changes(known, known.resourceVersion(), atMost) || changes(known, "", atMost);
         if (!ended && scheduler.nanoTime() - began <= AFTER_END.toNanos()) {

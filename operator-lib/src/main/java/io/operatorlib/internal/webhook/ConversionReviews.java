@@ -1,9 +1,12 @@
-package io.operatorlib.conversion;
+package io.operatorlib.internal.webhook;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.conversion.Conversion;
+import io.operatorlib.conversion.ConversionException;
+import io.operatorlib.conversion.ConversionInternals;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
@@ -129,16 +132,15 @@ public final class ConversionReviews {
             if (Codec.isDefaultStatus(object.get("status"))) {
                 object.remove("status"); // a conversion would take it for a report of the operator
             }
-            return markProbe(conversion.convert(object, wanted));
+            return markProbe(ConversionInternals.convert(conversion, object, wanted));
         } catch (ConversionException e) {
-            throw new ConversionException(
-                    e.field(),
+            throw ConversionInternals.fail(
                     kind + " " + Json.key(object) + " cannot be converted from " + apiVersion + " to " + wanted + ": "
                             + e.getMessage(),
                     e);
         } catch (RuntimeException | StackOverflowError e) {
-            throw new ConversionException(
-                    "", kind + " " + Json.key(object) + " cannot be converted to " + wanted + ": " + e, e);
+            throw ConversionInternals.fail(
+                    kind + " " + Json.key(object) + " cannot be converted to " + wanted + ": " + e, e);
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.crd;
 
 /** Thrown when a CRD cannot be registered. The operator cannot work until the problem in the message is fixed. */
 public final class CrdException extends RuntimeException {

@@ -1,12 +1,15 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.crd;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
 import io.operatorlib.internal.schema.DroppedFields;
+import io.operatorlib.internal.schema.Release;
 import io.operatorlib.internal.schema.SchemaChange;
 import java.util.Comparator;
 import java.util.List;
@@ -15,12 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A CRD as the API server stores it. */
-record LiveCrd(JsonObject json) {
+public record LiveCrd(JsonObject json) {
 
-    /** The release that wrote this CRD; empty if the annotation is missing or cannot be parsed. */
-    Optional<Release> release() {
-        String text = Json.text(json, "metadata", "annotations", Crd.RELEASE);
-        return Release.readable(text) ? Optional.of(Release.of(text)) : Optional.empty();
+    private Optional<Release> release() {
+        return Release.in(json);
     }
 
     /** Its release and its revision, for messages. */
@@ -33,22 +34,24 @@ record LiveCrd(JsonObject json) {
     }
 
     /** Tells whether this CRD comes after the given one: by revision if they have different ones, else by release. */
-    boolean newerThan(Crd crd) {
+    public boolean newerThan(Crd crd) {
+        var desired = new CrdInternals(crd);
         long revision = SchemaRevision.of(json);
-        if (revision != SchemaRevision.NONE && revision != crd.schemaRevision()) {
-            return revision > crd.schemaRevision();
+        if (revision != SchemaRevision.NONE && revision != desired.revision()) {
+            return revision > desired.revision();
         }
         return release().isPresent()
-                && crd.release()
+                && desired.release()
                         .filter(ours -> release().get().compareTo(ours) > 0)
                         .isPresent();
     }
 
     /** Tells whether the revision or the release is missing, or older than that of the given CRD, or if other metadata of its file is missing. */
     boolean needsAnnotations(Crd crd) {
-        return SchemaRevision.of(json) < crd.schemaRevision()
-                || (!crd.isGenerated() && lacksMetadataOf(crd.tree()))
-                || crd.release()
+        var desired = new CrdInternals(crd);
+        return SchemaRevision.of(json) < desired.revision()
+                || (!crd.isGenerated() && lacksMetadataOf(desired.tree()))
+                || desired.release()
                         .filter(ours -> release()
                                 .filter(known -> known.compareTo(ours) >= 0)
                                 .isEmpty())
@@ -66,11 +69,12 @@ record LiveCrd(JsonObject json) {
      * The fields of the spec of a CRD with a revision that this one lacks. The annotations do not tell: an apply of a CRD without
      * them leaves the former ones in place.
      */
-    List<String> findMissingSpecFields(Crd crd) {
-        if (crd.schemaRevision() == SchemaRevision.NONE) {
+    public List<String> findMissingSpecFields(Crd crd) {
+        var desired = new CrdInternals(crd);
+        if (desired.revision() == SchemaRevision.NONE) {
             return List.of();
         }
-        return new DefinitionDiff(crd.tree(), json)
+        return new DefinitionDiff(desired.tree(), json)
                 .changes().stream()
                         .filter(change -> change.category() == SchemaChange.Category.FIELD_REMOVED
                                 && change.part().equals(crd.kind().version())
@@ -81,7 +85,8 @@ record LiveCrd(JsonObject json) {
 
     /** Tells whether this CRD serves a version through a webhook, and stores the only version of a CRD with a revision. */
     boolean needsWebhookMissingIn(Crd crd) {
-        return crd.schemaRevision() != SchemaRevision.NONE
+        var desired = new CrdInternals(crd);
+        return desired.revision() != SchemaRevision.NONE
                 && crd.versions().size() == 1
                 && manifest().hasWebhook()
                 && manifest().storesOnly(crd.kind().version())
@@ -90,15 +95,16 @@ record LiveCrd(JsonObject json) {
     }
 
     /** The changes by which a CRD would replace this one. */
-    List<SchemaChange> findChangesTo(Crd crd) {
-        long accepted = AcceptedNarrowing.in(crd.manifest());
+    public List<SchemaChange> findChangesTo(Crd crd) {
+        var desired = new CrdInternals(crd);
+        long accepted = AcceptedNarrowing.in(desired.manifest());
         boolean restores = accepted > 0
-                && crd.schemaRevision() != SchemaRevision.NONE
-                && manifest().revision() == crd.schemaRevision()
-                && (accepted == crd.schemaRevision() || !hasSchemasOfItsRevision());
-        return CrdCompatibility.findChanges(json, crd.withNamesOf(this).withConditionsOf(this)).stream()
+                && desired.revision() != SchemaRevision.NONE
+                && manifest().revision() == desired.revision()
+                && (accepted == desired.revision() || !hasSchemasOfItsRevision());
+        return new CrdInternals(desired.adaptTo(manifest())).findChangesSince(json).stream()
                 .map(change -> change.excuseIf(restores && change.isNarrowing()))
-                .map(change -> change.excuseIf(crd.settings().computedStatus()
+                .map(change -> change.excuseIf(desired.hasComputedStatus()
                         && change.category() == SchemaChange.Category.LOST_IN_HUB
                         && DroppedFields.STATUS.covers(change.path())))
                 .toList();
@@ -112,11 +118,11 @@ record LiveCrd(JsonObject json) {
                         && Json.at(fields, "f:metadata", "f:annotations", "f:" + SchemaRevision.ANNOTATION) != null);
     }
 
-    CrdManifest manifest() {
+    public CrdManifest manifest() {
         return new CrdManifest(json);
     }
 
-    boolean serves(String version) {
+    public boolean serves(String version) {
         return manifest().serves(version);
     }
 
@@ -144,7 +150,7 @@ record LiveCrd(JsonObject json) {
     }
 
     /** Tells whether it is being deleted, and still exists because of its objects. */
-    boolean terminating() {
+    public boolean terminating() {
         return Json.deleting(json);
     }
 
@@ -153,7 +159,7 @@ record LiveCrd(JsonObject json) {
      *
      * @param own the operator's field manager; if another one wrote in the same second, that one is returned
      */
-    String author(String own) {
+    public String author(String own) {
         return Json.objects(json, "metadata", "managedFields").stream()
                 .filter(entry -> Json.text(entry, "subresource").isEmpty())
                 .max(Comparator.comparing((JsonObject entry) -> Json.text(entry, "time"))
@@ -162,12 +168,12 @@ record LiveCrd(JsonObject json) {
                 .orElse("an unknown client");
     }
 
-    String resourceVersion() {
+    public String resourceVersion() {
         return Json.resourceVersion(json);
     }
 
     /** What is still missing before the CRD is served; empty if it is served. */
-    Optional<String> missing() {
+    public Optional<String> missing() {
         var established = condition("Established");
         if (Json.text(established, "status").equals("True")) {
             return Optional.empty(); // it stays served under the names that were accepted before

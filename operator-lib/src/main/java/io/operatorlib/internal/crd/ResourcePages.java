@@ -1,7 +1,8 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -14,12 +15,12 @@ import java.util.function.Consumer;
  *
  * <p><b>Limits.</b> The pages are no snapshot. If a token has expired, the list goes on at a later moment, or begins again.
  */
-record ResourcePages(KubeClient client, Crd crd, String version) {
+public record ResourcePages(KubeClient client, Crd crd, String version) {
     /** A webhook may get a whole page in one request, and a migration repeats at most one page after a crash. */
     private static final int SIZE = 100;
 
     /** Reads the page for a token; the first page for an empty one. */
-    JsonObject read(String token) {
+    public JsonObject read(String token) {
         try {
             return request(token);
         } catch (ApiException e) {

@@ -1,9 +1,14 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.crd;
 
+import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdChange.Impact;
+import io.operatorlib.crd.CrdCompatibility;
+import io.operatorlib.crd.CrdInternals;
+import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.schema.Release;
 import io.operatorlib.internal.schema.SchemaChange;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -52,7 +57,7 @@ public final class CrdRegistrar {
      * API servers learn of a changed CRD by a watch, so within milliseconds, unless they are busy. Until then they
      * prune the new fields from the objects that they send and store.
      */
-    static final Duration PROPAGATION_DELAY = Duration.ofSeconds(1);
+    public static final Duration PROPAGATION_DELAY = Duration.ofSeconds(1);
 
     private static final Logger LOG = Loggers.get(CrdRegistrar.class);
 
@@ -88,8 +93,6 @@ public final class CrdRegistrar {
 
     /**
      * Registers a CRD, and passes on the JSON of the installed one if it may be read.
-     *
-     * @hidden
      */
     public void register(Crd crd, Consumer<String> installed) throws InterruptedException {
         long end = scheduler.nanoTime() + TIMEOUT.toNanos();
@@ -130,11 +133,9 @@ public final class CrdRegistrar {
 
     /**
      * The report by which {@link #register} decides whether a CRD may replace the installed one, which is given in JSON.
-     *
-     * @hidden
      */
     public static CrdCompatibility compare(String installed, Crd crd) {
-        return CrdCompatibility.of(new LiveCrd(Json.parse(installed)).findChangesTo(crd));
+        return CrdReports.of(new LiveCrd(Json.parse(installed)).findChangesTo(crd));
     }
 
     /** Returns the live CRD after any write that is needed and allowed; empty if it is served but may not be read. */
@@ -154,8 +155,8 @@ public final class CrdRegistrar {
         }
         LiveCrd live = seen.get();
         List<SchemaChange> changes = live.findChangesTo(crd);
-        CrdCompatibility report = CrdCompatibility.of(changes);
-        crd = crd.withNamesOf(live).withConditionsOf(live);
+        CrdCompatibility report = CrdReports.of(changes);
+        crd = new CrdInternals(crd).adaptTo(live.manifest());
         if (report.unchanged() && (policy != CrdPolicy.APPLY || !live.needsAnnotations(crd))) {
             return seen;
         }
@@ -169,7 +170,7 @@ public final class CrdRegistrar {
             return seen;
         }
         if (policy != CrdPolicy.APPLY || !client.mayWrite(crd)) {
-            LOG.warn("the CRD differs crd={} changes=\"{}\"", crd, report.summary(Impact.values()));
+            LOG.warn("the CRD differs crd={} changes=\"{}\"", crd, CrdReports.summarize(report, Impact.values()));
             keepExisting(
                     crd,
                     policy == CrdPolicy.APPLY ? "it may not be written" : "the policy is " + policy,
@@ -184,7 +185,7 @@ public final class CrdRegistrar {
             LOG.warn(
                     "the CRD changes the meaning of stored objects crd={} changes=\"{}\"",
                     crd,
-                    report.summary(Impact.RISKY));
+                    CrdReports.summarize(report, Impact.RISKY));
         }
         LiveCrd now = write(crd, seen);
         if (!report.unchanged()) {
@@ -215,7 +216,7 @@ public final class CrdRegistrar {
             LOG.info(
                     "the CRD was applied crd={} release={}",
                     crd,
-                    crd.release().map(Release::text).orElse("none"));
+                    new CrdInternals(crd).release().map(Release::text).orElse("none"));
             return now;
         } catch (ApiException e) {
             if (e.code() == 403) {

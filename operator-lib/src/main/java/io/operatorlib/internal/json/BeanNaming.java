@@ -20,7 +20,7 @@ final class BeanNaming implements FieldNamingStrategy, ExclusionStrategy {
     public List<String> alternateNames(Field field) {
         var property = new BeanProperty(field);
         return Stream.concat(
-                        Stream.of(field.getName(), property.annotatedName()),
+                        Stream.of(field.getName()),
                         JacksonAnnotations.on(property).texts("JsonAlias").stream())
                 .distinct()
                 .filter(name -> !name.equals(property.name())

@@ -65,7 +65,8 @@ public final class BeanProperty implements AnnotatedElement {
         return all(type).stream().filter(property -> !property.ignored()).toList();
     }
 
-    static List<BeanProperty> all(Class<?> type) {
+    /** The properties of a class, with those that are excluded. */
+    public static List<BeanProperty> all(Class<?> type) {
         return fields(type).map(BeanProperty::new).toList();
     }
 
@@ -95,15 +96,6 @@ public final class BeanProperty implements AnnotatedElement {
 
     /** The name of the member in JSON. */
     public String name() {
-        return hasJavaName() && !field.isAnnotationPresent(SerializedName.class) ? field.getName() : annotatedName();
-    }
-
-    /** The classes of fabric8 are wrong without their annotations. */
-    private boolean hasJavaName() {
-        return JavaNames.DEFAULT.include(field) && !isFabric8Model(field.getDeclaringClass());
-    }
-
-    String annotatedName() {
         SerializedName named = field.getAnnotation(SerializedName.class);
         return named != null
                 ? named.value()
@@ -111,11 +103,10 @@ public final class BeanProperty implements AnnotatedElement {
     }
 
     /** As in Jackson, a field that is named explicitly stays if only one of its accessors is ignored. */
-    boolean ignored() {
+    public boolean ignored() {
         var own = JacksonAnnotations.on(field);
         boolean explicit = own.value("JsonProperty", "value").isPresent();
         return !field.isAnnotationPresent(SerializedName.class)
-                && !hasJavaName()
                 && ((explicit ? own : JacksonAnnotations.on(this)).flag("JsonIgnore")
                         || JacksonAnnotations.on(field.getDeclaringClass())
                                 .texts("JsonIgnoreProperties")

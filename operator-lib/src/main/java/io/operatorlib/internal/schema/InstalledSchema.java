@@ -3,7 +3,9 @@ package io.operatorlib.internal.schema;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.annotations.SerializedName;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.json.BeanProperty;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.ForeignClasses;
 import io.operatorlib.internal.json.JavaNames;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares the schema that a cluster has for a kind with the kind's Java types. */
 public final class InstalledSchema {
     /** Finding them takes as long as generating a schema, and a simulation starts its operator thousands of times. */
-    private static final Map<Kind<?, ?>, List<Renamed>> RENAMED = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<Kind<?, ?>, Renamings> RENAMED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Kind<?, ?> kind;
     private final DroppedFields dropped;
@@ -32,6 +34,16 @@ public final class InstalledSchema {
 
     /** A component or a constant that Jackson's annotations change, and how a schema without that change is recognized. */
     private record Renamed(String path, AnnotatedElement element, Predicate<InstalledSchema> hasJavaName) {}
+
+    /** A field of the bean at a path that Jackson's annotations rename or exclude. */
+    private record RenamedField(String parent, BeanProperty property) {
+        String javaPath() {
+            return parent + "." + property.field().getName();
+        }
+    }
+
+    /** What Jackson's annotations change in the types of a kind. */
+    private record Renamings(List<Renamed> ofRecordsAndEnums, List<RenamedField> ofBeans) {}
 
     /** Indexes the schema of a whole object. */
     public InstalledSchema(Kind<?, ?> kind, JsonObject schema) {
@@ -60,18 +72,50 @@ public final class InstalledSchema {
 
     /** Tells whether the names that are written for a kind depend on its installed schema. */
     public static boolean decidesNames(Kind<?, ?> kind) {
-        return !RENAMED.computeIfAbsent(kind, InstalledSchema::findRenamed).isEmpty();
+        return !renamingsOf(kind).ofRecordsAndEnums().isEmpty();
+    }
+
+    /** Tells whether {@link #findJavaNamesOfBeans} can find anything for a kind. */
+    public static boolean renamesFieldsOfBeans(Kind<?, ?> kind) {
+        return !renamingsOf(kind).ofBeans().isEmpty();
+    }
+
+    private static Renamings renamingsOf(Kind<?, ?> kind) {
+        return RENAMED.computeIfAbsent(kind, any -> {
+            TypeSchemas plain = inspect(kind, JavaNames.ALL);
+            return new Renamings(findRenamed(plain), findRenamedFields(plain));
+        });
     }
 
     /** The components and constants that this schema has under their Java names instead of Jackson's, each with its path. */
     public Map<AnnotatedElement, String> findJavaNames() {
         var found = new LinkedHashMap<AnnotatedElement, String>();
-        for (Renamed each : RENAMED.computeIfAbsent(kind, InstalledSchema::findRenamed)) {
+        for (Renamed each : renamingsOf(kind).ofRecordsAndEnums()) {
             if (each.hasJavaName().test(this)) {
                 found.putIfAbsent(each.element(), each.path());
             }
         }
         return found;
+    }
+
+    /**
+     * The paths of the fields of beans that this schema has only under their Java names. A bean is always written as Jackson's annotations
+     * say, so each write would remove their values.
+     */
+    public List<String> findJavaNamesOfBeans() {
+        return renamingsOf(kind).ofBeans().stream()
+                .filter(field -> byPath.containsKey(field.javaPath()) && !dropped.covers("." + field.javaPath()))
+                .filter(this::hasNoPlaceFor)
+                .map(RenamedField::javaPath)
+                .toList();
+    }
+
+    private boolean hasNoPlaceFor(RenamedField field) {
+        // in another generator's CRD, an ignored field is one that is meant to be left alone
+        return field.property().ignored()
+                ? KindSchema.isOwnGeneration(at("status.observedGeneration"))
+                : prunes(field.parent())
+                        && !byPath.containsKey(field.parent() + "." + field.property().name());
     }
 
     /** The names that fit this schema. */
@@ -123,8 +167,7 @@ public final class InstalledSchema {
         return schemas;
     }
 
-    private static List<Renamed> findRenamed(Kind<?, ?> kind) {
-        TypeSchemas plain = inspect(kind, JavaNames.ALL);
+    private static List<Renamed> findRenamed(TypeSchemas plain) {
         var renamed = new ArrayList<Renamed>();
         for (TypeSchemas.Member member : plain.members()) {
             SchemaProperty property = member.property();
@@ -151,6 +194,19 @@ public final class InstalledSchema {
                             schema -> schema.listsFirst(path, java, jackson)));
                 }
             }
+        });
+        return List.copyOf(renamed);
+    }
+
+    private static List<RenamedField> findRenamedFields(TypeSchemas plain) {
+        var renamed = new ArrayList<RenamedField>();
+        plain.beans().forEach((path, type) -> {
+            List<String> written = BeanProperty.of(type).stream().map(BeanProperty::name).toList();
+            BeanProperty.all(type).stream()
+                    .filter(property -> !written.contains(property.field().getName())
+                            && !property.field().isAnnotationPresent(SerializedName.class)
+                            && !BeanProperty.isFabric8Model(property.field().getDeclaringClass()))
+                    .forEach(property -> renamed.add(new RenamedField(path, property)));
         });
         return List.copyOf(renamed);
     }

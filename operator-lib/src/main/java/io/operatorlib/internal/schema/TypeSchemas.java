@@ -134,6 +134,7 @@ public final class TypeSchemas {
     private final Codec codec = Codec.SHARED;
     private final List<Member> written = new ArrayList<>();
     private final Map<String, Class<?>> enums = new LinkedHashMap<>();
+    private final Map<String, Class<?>> beans = new LinkedHashMap<>();
     private final Map<String, List<String>> listKeys = new HashMap<>();
     private final boolean forServer;
     private final JavaNames names;
@@ -216,6 +217,11 @@ public final class TypeSchemas {
         return enums;
     }
 
+    /** The beans met so far, by their paths. */
+    Map<String, Class<?>> beans() {
+        return beans;
+    }
+
     JsonObject schema(Type type, String path) {
         Class<?> raw = TypeToken.of(type).getRawType();
         String simple = SIMPLE.get(raw);
@@ -292,6 +298,7 @@ public final class TypeSchemas {
         }
         // the fields of a Kotlin class do not show which of them may be null
         if (BeanProperty.isBean(raw) && !raw.isAnnotationPresent(Metadata.class)) {
+            beans.put(path, raw);
             attempt(() -> JacksonCheck.checkBean(raw));
             JsonObject schema = object(raw, SchemaProperty.ofBean(type), path);
             BeanProperty.hierarchy(raw).forEach(declaring -> Fabric8Annotations.add(schema, declaring, path));

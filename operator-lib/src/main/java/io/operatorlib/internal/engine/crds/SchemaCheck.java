@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 /**
  * Checks before the first reconcile that the installed CRDs can store what the operator writes. The API server drops a field of
  * a status without an error if the schema lacks it. That causes a warning, because nothing is decided from a status. The operator
- * waits only while its webhooks would lose values.
+ * waits only while its webhooks or its beans would lose values that are stored under their Java names.
  *
  * <p><b>Limits.</b> Missing fields are looked for only in the operator's own CRDs. A controller of another program's kind may
  * know more fields than it writes.
@@ -74,7 +74,7 @@ public final class SchemaCheck {
     }
 
     /**
-     * Blocks until no webhook would lose a value, and returns the names that the CRDs have.
+     * Blocks until no webhook and no bean would lose a value, and returns the names that the CRDs have.
      *
      * @param problem receives the reason for the wait, and an empty text at its end
      */
@@ -148,10 +148,14 @@ public final class SchemaCheck {
             boolean mayLackFields = crd.isPresent()
                     && !applied
                     && controllers.stream().map(Declarations::kind).anyMatch(kind::equals);
-            if (!mayLackFields && !InstalledSchema.decidesNames(kind)) {
+            boolean mayLoseFieldsOfBeans = InstalledSchema.renamesFieldsOfBeans(kind);
+            if (!mayLackFields && !mayLoseFieldsOfBeans && !InstalledSchema.decidesNames(kind)) {
                 continue;
             }
             InstalledSchema schema = readSchema(kind, crd.isPresent());
+            if (mayLoseFieldsOfBeans) {
+                checkBeans(kind, schema);
+            }
             List<String> missing = mayLackFields ? findMissingStatusFields(kind, schema) : List.of();
             if (!missing.isEmpty() && outdated.add(kind)) {
                 LOG.warn(
@@ -207,6 +211,22 @@ public final class SchemaCheck {
         if (!written.isEmpty()) {
             throw new MissingFieldsException("the CRD of " + kind + " has the Java names " + written
                     + ", but webhooks follow Jackson's annotations: apply the printed CRD, or " + KEEP_JAVA_NAMES);
+        }
+    }
+
+    /** Only what the operator writes counts, because a bean is still read under its Java names. */
+    private void checkBeans(Kind<?, ?> kind, InstalledSchema schema) throws MissingFieldsException {
+        boolean writesStatus = controllers.stream().map(Declarations::kind).anyMatch(kind::equals);
+        boolean writesSpec = registration.defaulted().contains(kind)
+                || controllers.stream()
+                        .flatMap(controller -> controller.owned().stream())
+                        .anyMatch(owned -> owned.kind().filter(kind::equals).isPresent());
+        List<String> lost = schema.findJavaNamesOfBeans().stream()
+                .filter(path -> path.startsWith("status") ? writesStatus : writesSpec)
+                .toList();
+        if (!lost.isEmpty()) {
+            throw new MissingFieldsException("the CRD of " + kind + " has the Java names " + lost
+                    + ", but beans follow Jackson's annotations, so each write would remove these values: " + KEEP_JAVA_NAMES);
         }
     }
 

@@ -35,7 +35,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdChange.Impact;
 import io.operatorlib.crd.CrdCompatibility;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.yaml.KubeYaml;

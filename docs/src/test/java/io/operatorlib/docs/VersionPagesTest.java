@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.crd.StorageMigration;
+import io.operatorlib.internal.engine.crds.migration.StorageMigration;
 import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;

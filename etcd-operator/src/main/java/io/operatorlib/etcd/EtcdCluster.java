@@ -1,21 +1,9 @@
 package io.operatorlib.etcd;
 
-import io.operatorlib.Kind;
-
 /** The kind {@code EtcdCluster}: its API group, its ports and the limits of its name and its size. */
 public final class EtcdCluster {
     /** The API group of the CoreOS operator, which this operator continues. */
     public static final String GROUP = "etcd.database.coreos.com";
-
-    /**
-     * The kind with records that have only some of the resource's fields.
-     *
-     * @deprecated Declare the kind with records of your own: {@code Kind.of(EtcdCluster.GROUP, "v1", "EtcdCluster", MySpec.class,
-     *     MyStatus.class)}.
-     */
-    @Deprecated(since = "0.1.0")
-    public static final Kind<EtcdClusterSpec, EtcdClusterStatus> KIND =
-            Kind.of(GROUP, "v1", "EtcdCluster", EtcdClusterSpec.class, EtcdClusterStatus.class);
 
     /** Leaves room for the suffixes of pods and Services, whose names have 63 characters; the CoreOS operator has the same limit. */
     public static final int LONGEST_NAME = 52;

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
@@ -29,12 +28,9 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * try (var etcd = new JetcdEtcd()) {
- *     EtcdOperator.create(etcd).defaults(Defaults.V0_6).run();
+ *     EtcdOperator.create(etcd).run();
  * }
  * }</pre>
- *
- * <p>Your program selects the {@link Defaults}, because they also apply to the controllers that it adds. The controllers for etcd work
- * with and without that call.
  */
 public final class EtcdOperator {
     // held by a strong reference, because the JDK may collect a logger together with its level
@@ -100,7 +96,6 @@ public final class EtcdOperator {
                         OperatorImage.of(System.getenv()),
                         /* readsNodes= */ namespaces.isEmpty(),
                         !v1beta2.equals("false"))
-                .defaults(Defaults.V0_6)
                 .leaderElection(ELECTION)
                 .namespaces(namespaces)
                 .skipForbiddenNamespaces();
@@ -109,7 +104,6 @@ public final class EtcdOperator {
     /** The definition for the manifest and the chart. The installation grants what depends on the pod and its namespaces. */
     static Operator installable(Etcd etcd, Installation installation) {
         return create(etcd, OperatorImage.of(Map.of()), /* readsNodes= */ false, /* servesV1beta2= */ true)
-                .defaults(Defaults.V0_6)
                 .leaderElection(ELECTION)
                 .installation(installation);
     }
@@ -129,8 +123,7 @@ public final class EtcdOperator {
      * arguments are those of {@link SnapshotCommand}. {@code restore} is what the init containers of restored members run; see {@link
      * RestoreCommand}.
      */
-    @SuppressWarnings("RedundantThrows") // programs that call it catch the exception
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) {
         if (args.length > 0 && args[0].equals("import")) {
             int exitCode = ImportCommand.run(List.of(args).subList(1, args.length), System.in, System.out, System.err);
             if (exitCode != 0) {

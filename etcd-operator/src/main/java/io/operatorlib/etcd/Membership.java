@@ -38,16 +38,6 @@ public record Membership(long clusterId, long leader, List<Member> members) {
                     ? Optional.of(String.join("; ", serving.errors()))
                     : Optional.empty();
         }
-
-        /**
-         * The alarms and errors that it reports.
-         *
-         * @deprecated use {@link #reportedErrors()}
-         */
-        @Deprecated(since = "0.1.0")
-        public Optional<String> complaint() {
-            return reportedErrors();
-        }
     }
 
     /** The health of a member. */

@@ -1,7 +1,6 @@
 package io.operatorlib.etcd;
 
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
@@ -30,7 +29,6 @@ public final class AllVersions {
         var image = OperatorImage.named("model/etcd-operator:1");
         Uploaders uploaders = url -> ((ModelEtcdClient) etcd).askUploader(url);
         var operator = Operator.named("etcd-operator")
-                .defaults(Defaults.V0_6)
                 .controller(Controllers.clusters(etcd, image, /* readsNodes= */ false, Optional.of(uploaders)))
                 .controller(Controllers.backups(image, uploaders))
                 .controller(Controllers.restores(image))
@@ -45,7 +43,6 @@ public final class AllVersions {
     /** One of several replicas of the operator, as they are installed. */
     public static Operator elected(Etcd etcd, String identity) {
         return EtcdOperator.ofClusters(etcd)
-                .defaults(Defaults.V0_6)
                 .leaderElection(EtcdOperator.ELECTION.namespace("etcd-operator").identity(identity));
     }
 

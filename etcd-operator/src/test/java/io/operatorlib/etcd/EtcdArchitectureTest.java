@@ -18,7 +18,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
@@ -90,8 +89,7 @@ final class EtcdArchitectureTest {
         TAKE_BACK("internal.takeback"),
         INTEGRITY("internal.integrity"),
         MAINTENANCE("internal.maintenance"),
-        // the public package backup has only the types in the signatures of the public conversions
-        COREOS("internal.coreos", "legacy", "backup"),
+        COREOS("internal.coreos"),
         COMPOSITION("internal.reconcile", "internal.operator");
 
         private final ImmutableList<String> trees;
@@ -108,7 +106,7 @@ final class EtcdArchitectureTest {
         }
     }
 
-    /** The other parts on which each part may depend. A restore reads the snapshots that a backup has stored. */
+    /** The other parts on which each part may depend. A restore reads the snapshots that a backup has stored, and the conversion from CoreOS's resources has all three kinds as its hubs. */
     private static final Map<Part, Set<Part>> MAY_USE = Map.ofEntries(
             Map.entry(Part.CORE, Set.of()),
             Map.entry(Part.SECURITY, Set.of(Part.CORE)),
@@ -122,12 +120,11 @@ final class EtcdArchitectureTest {
             Map.entry(Part.TAKE_BACK, Set.of(Part.CORE, Part.BACKUP)),
             Map.entry(Part.INTEGRITY, Set.of(Part.CORE)),
             Map.entry(Part.MAINTENANCE, Set.of(Part.CORE)),
-            Map.entry(Part.COREOS, Set.of(Part.CORE)),
+            Map.entry(Part.COREOS, Set.of(Part.CORE, Part.BACKUP, Part.RESTORE)),
             Map.entry(Part.COMPOSITION, Set.of(Part.values())));
 
-    @SuppressWarnings("deprecation") // the rules also hold for deprecated types
     private static final Set<Class<?>> USERS_OF_INTERNAL_PACKAGES =
-            Set.of(EtcdOperator.class, EtcdReconciler.class, JetcdEtcd.class, Planner.class, Storage.class);
+            Set.of(EtcdOperator.class,  JetcdEtcd.class, Planner.class, Storage.class);
 
     private static final DescribedPredicate<JavaClass> PLANNER = among(
             "belong to the planner",
@@ -295,7 +292,7 @@ final class EtcdArchitectureTest {
                 .noneMatch(unit -> unit.getModifiers().contains(JavaModifier.PUBLIC)
                         && unit.getParameterTypes().stream()
                                 .flatMap(type -> type.getAllInvolvedRawTypes().stream())
-                                .anyMatch(among("are results", Contribution.class, Proposal.class, Step.class)));
+                                .anyMatch(among("are results", Contribution.class, Proposal.class)));
     }
 
     @Test

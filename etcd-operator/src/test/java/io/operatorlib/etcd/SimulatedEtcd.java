@@ -3,7 +3,6 @@ package io.operatorlib.etcd;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.Defaults;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.EtcdProcess;
@@ -39,8 +38,7 @@ record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRunti
                                 new ModelEtcdClient(model, ports),
                                 image,
                                 /* readsNodes= */ false,
-                                /* servesV1beta2= */ true)
-                        .defaults(Defaults.V0_6));
+                                /* servesV1beta2= */ true));
         var node = KubeletSettings.ofNode("node").events(false);
         kubernetes.program(
                 "kubelet", ports -> new Kubelet(ports.kubeApi(), ports.scheduler(), runtime.containers(), node).run());

@@ -73,7 +73,7 @@ final class ClusterResources {
         return cluster + "-passwords";
     }
 
-    private static GeneratedSecret secret(Observed<?, ?> seen, boolean withToken) {
+    static GeneratedSecret secret(Observed<?, ?> seen, boolean withToken) {
         var passwords = GeneratedSecret.of(new V1Secret()
                         .metadata(meta(seen, secretName(seen.meta().name()))))
                 .password("superuser")

@@ -5,20 +5,17 @@ import io.operatorlib.crd.Description;
 import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Maximum;
 import io.operatorlib.crd.Minimum;
-import io.operatorlib.postgres.PostgresSpec.Failover;
-import io.operatorlib.postgres.PostgresSpec.Storage;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All fields of a PostgresCluster's spec. {@link PostgresSpec} has those for programs that were written against the first
- * release: a public record cannot get more components.
+ * The spec of a PostgresCluster.
  *
  * @param instances one primary; all others are replicas
  * @param primary the preferred primary; null for no preference
  */
 @Description("The desired state of a PostgreSQL cluster.")
-record ClusterSpec(
+public record ClusterSpec(
         @Description("Number of instances, including the primary.") @Minimum(1) @Maximum(9)
         int instances,
 
@@ -59,30 +56,34 @@ record ClusterSpec(
         Boolean paused) {
 
     /** What the instances' pods have besides what the operator gives them. */
-    record Pod(
+    public record Pod(
             @Description("Labels for the pods. The key app and the prefix postgres.operatorlib.io are reserved.")
             Map<String, String> labels) {}
+
+    /** @param size for example {@code 8Gi} */
+    public record Storage(
+            @MaxLength(32) String size,
+            @MaxLength(253) @Nullable String storageClassName) {}
+
+    /** When a lost primary is replaced, and which replicas may replace it. */
+    public record Failover(
+            @Description("Duration of the primary's Lease. Without a renewal, the primary stops accepting writes"
+                    + " after four fifths of it. Default: 15.")
+            @Minimum(3)
+            @Maximum(120)
+            @Nullable
+            Integer leaseSeconds,
+
+            @Description("Maximum replication lag, in bytes, of a replica that can be promoted. Default: 16777216.")
+            @Minimum(0)
+            @Nullable
+            Long maximumLagBytes) {}
 
     static final int LEASE_SECONDS = 15;
     static final long MAXIMUM_LAG = 16L << 20;
 
     /** The default image. It is not published: nodes must have loaded it. An existing cluster keeps its image. */
     static final String IMAGE = "localhost/postgres-instance:0.7.0-SNAPSHOT";
-
-    /** The spec of a program that knows the fields of the first release. */
-    static ClusterSpec of(PostgresSpec spec) {
-        return new ClusterSpec(
-                spec.instances(),
-                spec.image(),
-                spec.storage(),
-                null,
-                null,
-                spec.parameters(),
-                spec.synchronous(),
-                spec.primary(),
-                spec.failover(),
-                spec.paused());
-    }
 
     boolean isPaused() {
         return Boolean.TRUE.equals(paused);

@@ -64,13 +64,13 @@ final class InstancePod {
 
     private InstancePod() {}
 
-    static V1PersistentVolumeClaim claim(Observed<?, ?> seen, String name, PostgresSpec.Storage storage) {
+    static V1PersistentVolumeClaim claim(Observed<?, ?> seen, String name, ClusterSpec.Storage storage) {
         var meta = meta(seen, name).putAnnotationsItem(STORAGE, describe(storage));
         return Resources.persistentVolumeClaim(meta, storage.size(), storage.storageClassName());
     }
 
     /** Tells whether a claim has never got a volume, and was made for other storage than this. */
-    static boolean isUnboundFor(V1PersistentVolumeClaim claim, PostgresSpec.Storage storage) {
+    static boolean isUnboundFor(V1PersistentVolumeClaim claim, ClusterSpec.Storage storage) {
         var annotations = Objects.requireNonNull(claim.getMetadata()).getAnnotations();
         String declared = annotations == null ? null : annotations.get(STORAGE);
         return declared != null && !declared.equals(describe(storage)) && !isBound(claim);
@@ -80,7 +80,7 @@ final class InstancePod {
         return !Strings.isNullOrEmpty(Objects.requireNonNull(claim.getSpec()).getVolumeName());
     }
 
-    private static String describe(PostgresSpec.Storage storage) {
+    private static String describe(ClusterSpec.Storage storage) {
         return storage.size() + "/" + Strings.nullToEmpty(storage.storageClassName());
     }
 

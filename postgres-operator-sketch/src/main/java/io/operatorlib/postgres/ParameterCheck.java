@@ -72,7 +72,7 @@ final class ParameterCheck {
     }
 
     /** What a volume has instead of the declared storage. Without a declared class, any class fits. */
-    private static Optional<String> difference(V1PersistentVolumeClaim claim, PostgresSpec.Storage storage) {
+    private static Optional<String> difference(V1PersistentVolumeClaim claim, ClusterSpec.Storage storage) {
         var has = Objects.requireNonNull(claim.getSpec());
         String name = Objects.requireNonNull(claim.getMetadata()).getName();
         if (storage.storageClassName() != null && !storage.storageClassName().equals(has.getStorageClassName())) {

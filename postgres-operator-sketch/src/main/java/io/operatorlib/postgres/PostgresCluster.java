@@ -18,12 +18,8 @@ public final class PostgresCluster {
     public static final String GROUP = "postgres.operatorlib.io";
 
     // region kinds
-    /** The kind with the fields of {@link PostgresSpec}, for programs that read or create clusters. */
-    public static final Kind<PostgresSpec, PostgresStatus> KIND =
-            Kind.of(GROUP, "v1beta1", "PostgresCluster", PostgresSpec.class, PostgresStatus.class);
-
-    /** The kind with all fields of its spec, as the operator reads it. */
-    static final Kind<ClusterSpec, PostgresStatus> WHOLE =
+    /** The stored version, which the operator reads. */
+    public static final Kind<ClusterSpec, PostgresStatus> KIND =
             Kind.of(GROUP, "v1beta1", "PostgresCluster", ClusterSpec.class, PostgresStatus.class);
 
     /** The spec of the first version, which counted the replicas without the primary. */
@@ -37,15 +33,11 @@ public final class PostgresCluster {
     public static final Kind<AlphaSpec, PostgresStatus> V1ALPHA1 =
             Kind.of(GROUP, "v1alpha1", "PostgresCluster", AlphaSpec.class, PostgresStatus.class);
 
-    public static final Conversion<PostgresSpec, PostgresStatus> CONVERSION =
+    static final Conversion<ClusterSpec, PostgresStatus> CONVERSION =
             Conversion.hub(KIND).spoke(V1ALPHA1, PostgresCluster::toHub, PostgresCluster::fromHub);
-
-    /** The conversion of all fields, which the operator serves. */
-    static final Conversion<ClusterSpec, PostgresStatus> WHOLE_CONVERSION =
-            Conversion.hub(WHOLE).spoke(V1ALPHA1, old -> ClusterSpec.of(toHub(old)), PostgresCluster::fromWhole);
     // endregion
 
-    public static final Crd CRD = Crd.hub(WHOLE)
+    public static final Crd CRD = Crd.hub(KIND)
             .revision(1)
             .description("A PostgreSQL primary and its streaming replicas.")
             .shortNames("pg")
@@ -73,15 +65,11 @@ public final class PostgresCluster {
 
     private PostgresCluster() {}
 
-    static PostgresSpec toHub(AlphaSpec old) {
-        return new PostgresSpec(old.replicas() + 1, old.image(), null, null, null, null, null, old.paused());
+    private static ClusterSpec toHub(AlphaSpec old) {
+        return new ClusterSpec(old.replicas() + 1, old.image(), null, null, null, null, null, null, null, old.paused());
     }
 
-    static AlphaSpec fromHub(PostgresSpec spec) {
-        return fromWhole(ClusterSpec.of(spec));
-    }
-
-    private static AlphaSpec fromWhole(ClusterSpec spec) {
+    private static AlphaSpec fromHub(ClusterSpec spec) {
         return new AlphaSpec(spec.instances() - 1, spec.image(), spec.paused());
     }
 

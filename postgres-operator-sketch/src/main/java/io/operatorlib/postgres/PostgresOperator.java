@@ -10,7 +10,6 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Measure;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -22,10 +21,7 @@ import io.operatorlib.leader.LeaderElection;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * The PostgreSQL operator. A program that embeds it selects the {@link Defaults}, as {@link #main} does, because they also apply to the
- * controllers that the program adds.
- */
+/** The PostgreSQL operator: its controller, its installation and its program. */
 public final class PostgresOperator {
     private static final String NAME = "postgres-operator";
 
@@ -46,7 +42,7 @@ public final class PostgresOperator {
         return Operator.named(NAME)
                 .crd(PostgresCluster.CRD)
                 .controller(controller(instances))
-                .options(ControllerOptions.of(PostgresCluster.WHOLE)
+                .options(ControllerOptions.of(PostgresCluster.KIND)
                         .expectsFailedPolls()
                         .keepsWhenRecreated(InstanceImage.REMEMBERED));
     }
@@ -60,9 +56,9 @@ public final class PostgresOperator {
         return create(instances)
                 .installation(PostgresInstallation.create())
                 // the Lease of each cluster is created beforehand, so that it is deleted with its cluster
-                .options(ControllerOptions.of(PostgresCluster.WHOLE).plansMay(V1Lease.class, "get", "create", "patch"))
+                .options(ControllerOptions.of(PostgresCluster.KIND).plansMay(V1Lease.class, "get", "create", "patch"))
                 .leaderElection(LeaderElection.lease(NAME))
-                .webhookServer(ConversionServer.behindService(NAME).converting(PostgresCluster.WHOLE_CONVERSION));
+                .webhookServer(ConversionServer.behindService(NAME).converting(PostgresCluster.CONVERSION));
     }
 
     public static void main(String[] args) {
@@ -71,11 +67,11 @@ public final class PostgresOperator {
                 (addresses, revision) -> new Instances(agents.ask(addresses, revision, InstanceState.class)),
                 token -> (addresses, revision) ->
                         new Instances(agents.ask(addresses, revision, InstanceState.class, token)));
-        installed(poller).defaults(Defaults.V0_6).run(args);
+        installed(poller).run(args);
     }
 
     static Controller<ClusterSpec, PostgresStatus> controller(InstancePoller instances) {
-        return Controller.of(PostgresCluster.WHOLE)
+        return Controller.of(PostgresCluster.KIND)
                 .owns(V1Pod.class)
                 .owns(V1Service.class)
                 .owns(V1PersistentVolumeClaim.class)
@@ -97,8 +93,6 @@ public final class PostgresOperator {
         var status = cluster.status();
         return List.of(
                 Measure.of("postgres.cluster.instances.desired", cluster.spec().instances()),
-                // the earlier name, which alerts may use
-                Measure.of("postgres.cluster.instances.wished", cluster.spec().instances()),
                 Measure.of("postgres.cluster.instances.ready", status == null ? 0 : status.ready()),
                 Measure.of("postgres.cluster.timeline", status == null ? 0 : status.timeline()));
     }

@@ -36,9 +36,6 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
 
     @Override
     public Plan<PostgresStatus> reconcile(Observed<ClusterSpec, PostgresStatus> seen) {
-        if (seen.deleting()) {
-            return Plan.withoutStatus(); // for a program that embeds the operator with Defaults.V0_2
-        }
         if (!seen.meta().name().matches(NAME)) {
             // not a rule of the CRD: one that is added later would refuse objects that exist
             String problem =

@@ -193,7 +193,7 @@ final class ClusterFixture {
 
     private static ClusterSpec spec(
             int instances, boolean synchronous, Map<String, String> parameters, @Nullable String preferred) {
-        var failover = new PostgresSpec.Failover(null, 1L << 20);
+        var failover = new ClusterSpec.Failover(null, 1L << 20);
         return new ClusterSpec(instances, null, null, null, null, parameters, synchronous, preferred, failover, null);
     }
 
@@ -225,7 +225,7 @@ final class ClusterFixture {
 
     /** Another lease duration, which needs another pod. */
     static UnaryOperator<ClusterSpec> lease(int seconds) {
-        var failover = new PostgresSpec.Failover(seconds, 1L << 20);
+        var failover = new ClusterSpec.Failover(seconds, 1L << 20);
         return w -> new ClusterSpec(
                 w.instances(),
                 w.image(),

@@ -9,12 +9,10 @@ import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,8 +26,7 @@ class InstancePodTest {
 
     private static Observed.Builder<ClusterSpec, PostgresStatus> observation(ClusterSpec spec, V1Pod... pods) {
         var meta = new Meta("default", "db", "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
-        return Observed.of(PostgresCluster.WHOLE, new Resource<>(meta, spec, (PostgresStatus) null))
-                .defaults(Defaults.V0_6)
+        return Observed.of(PostgresCluster.KIND, new Resource<>(meta, spec, (PostgresStatus) null))
                 .owned(V1Secret.class, List.of())
                 .owned(V1PersistentVolumeClaim.class, List.of())
                 .owned(V1Pod.class, List.of(pods));
@@ -40,9 +37,9 @@ class InstancePodTest {
                 .getSpec());
     }
 
-    private static ClusterSpec spec(PostgresSpec.@Nullable Storage storage) {
+    private static ClusterSpec spec(ClusterSpec.@Nullable Storage storage) {
         return new ClusterSpec(
-                3, null, storage, null, null, null, null, null, new PostgresSpec.Failover(7, null), null);
+                3, null, storage, null, null, null, null, null, new ClusterSpec.Failover(7, null), null);
     }
 
     @Test
@@ -66,7 +63,7 @@ class InstancePodTest {
     void itsDataIsOnAVolumeIfTheSpecAsksForStorage() {
         assertThat(of(spec(null)).getVolumes())
                 .anyMatch(volume -> volume.getName().equals("data") && volume.getEmptyDir() != null);
-        var storage = new PostgresSpec.Storage("8Gi", null);
+        var storage = new ClusterSpec.Storage("8Gi", null);
         assertThat(of(spec(storage)).getVolumes()).anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
     }
 
@@ -105,10 +102,8 @@ class InstancePodTest {
         var former = observe(spec(null), instance("db-1", null, "former-default"));
         var current = observe(spec(null), instance("db-1", null, ClusterSpec.IMAGE));
 
-        assertThat(InstanceImage.rememberDefault(former, Plan.withoutStatus()).steps())
-                .containsExactly(new Step.Remember("default-image", "former-default"));
-        assertThat(InstanceImage.rememberDefault(current, Plan.withoutStatus()).steps())
-                .isEmpty();
+        assertThat(InstanceImage.rememberDefault(former, Plan.withoutStatus())).isEqualTo(Plan.withoutStatus().remember("default-image", "former-default"));
+        assertThat(InstanceImage.rememberDefault(current, Plan.withoutStatus()).hasSteps()).isFalse();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.operatorlib.postgres;
 
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
@@ -15,12 +14,12 @@ public final class Operators {
 
     /** @param instances returns the client for a token, which is empty for none */
     public static Operator create(Function<String, Asking> instances) {
-        return PostgresOperator.create(poller(instances)).defaults(Defaults.V0_6);
+        return PostgresOperator.create(poller(instances));
     }
 
     /** As it is installed, with leader election and both versions of the resource. */
     public static Operator installed(Function<String, Asking> instances) {
-        return PostgresOperator.installed(poller(instances)).defaults(Defaults.V0_6);
+        return PostgresOperator.installed(poller(instances));
     }
 
     private static InstancePoller poller(Function<String, Asking> instances) {
@@ -30,15 +29,14 @@ public final class Operators {
     /** With both versions of the resource; the API server calls the conversion within this JVM. */
     public static Operator withBothVersions(Function<String, Asking> instances) {
         return Operator.named("postgres-operator")
-                .defaults(Defaults.V0_6)
                 .crd(PostgresCluster.CRD.convertedBy(ConversionWebhook.url("https://webhook.invalid/convert")))
                 .controller(PostgresOperator.controller(poller(instances)))
-                .options(ControllerOptions.of(PostgresCluster.WHOLE).expectsFailedPolls());
+                .options(ControllerOptions.of(PostgresCluster.KIND).expectsFailedPolls());
     }
 
     /** The conversion webhook. */
     public static Webhooks webhooks() {
-        var reviews = ConversionReviews.of(List.of(PostgresCluster.WHOLE_CONVERSION));
+        var reviews = ConversionReviews.of(List.of(PostgresCluster.CONVERSION));
         return (config, review) -> reviews.answer(review);
     }
 }

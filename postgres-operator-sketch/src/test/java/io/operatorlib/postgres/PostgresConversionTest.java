@@ -9,7 +9,7 @@ import java.util.Set;
 class PostgresConversionTest implements ConversionContract {
     @Override
     public Conversion<?, ?> conversion() {
-        return PostgresCluster.WHOLE_CONVERSION;
+        return PostgresCluster.CONVERSION;
     }
 
     @Override

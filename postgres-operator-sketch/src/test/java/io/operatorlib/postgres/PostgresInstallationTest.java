@@ -2,7 +2,6 @@ package io.operatorlib.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.testing.CrdRevisions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,15 +15,13 @@ class PostgresInstallationTest {
     @Test
     void aChangedSchemaHasANewRevision() {
         CrdRevisions.verify(
-                PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
-                        .defaults(Defaults.V0_6),
+                PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>())),
                 Path.of("crd-revisions.txt"));
     }
 
     @Test
     void theShippedManifestIsTheGeneratedOne() throws IOException {
         String generated = PostgresOperator.installed((addresses, revision) -> new Instances(new TreeMap<>()))
-                .defaults(Defaults.V0_6)
                 .installManifest("--skip-crds");
         if (Boolean.getBoolean("manifest.write")) {
             Files.writeString(SHIPPED, generated);

@@ -2,23 +2,21 @@ package io.operatorlib.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.testing.PlannedSteps;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.Step;
 import io.operatorlib.agent.AgentConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,8 +31,7 @@ class PostgresReconcilerTest {
     }
 
     private static Observed.Builder<ClusterSpec, PostgresStatus> seen(ClusterSpec spec) {
-        return Observed.of(PostgresCluster.WHOLE, new Resource<>(META, spec, (PostgresStatus) null))
-                .defaults(Defaults.V0_6)
+        return Observed.of(PostgresCluster.KIND, new Resource<>(META, spec, (PostgresStatus) null))
                 .owned(V1Pod.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
                 .owned(V1Secret.class, List.of())
@@ -61,31 +58,31 @@ class PostgresReconcilerTest {
 
     @Test
     void theFirstPlanCreatesTheDesignationAfterAllSharedObjects() {
-        var steps =
-                plan(seen(spec(Map.of("work_mem", "8MB", "port", "1"), null))).steps();
-        assertThat(steps.get(steps.size() - 1)).isInstanceOfSatisfying(Step.Create.class, last -> {
-            var first = AgentConfig.read((V1ConfigMap) last.object(), Designation.class);
-            assertThat(first.primary()).isEqualTo("db-1");
-            assertThat(first.system()).isEmpty();
-            assertThat(first.parameters()).containsOnlyKeys("work_mem");
-        });
+        var seen = seen(spec(Map.of("work_mem", "8MB", "port", "1"), null));
+        var plan = plan(seen);
+
+        var maps = PlannedSteps.of(plan).objects(V1ConfigMap.class);
+        V1ConfigMap last = maps.get(maps.size() - 1);
+        assertThat(plan.withoutReports())
+                .isEqualTo(ClusterResources.applyAll(seen.build(), true).create(last).withoutReports());
+        var first = AgentConfig.read(last, Designation.class);
+        assertThat(first.primary()).isEqualTo("db-1");
+        assertThat(first.system()).isEmpty();
+        assertThat(first.parameters()).containsOnlyKeys("work_mem");
     }
 
     @Test
     void theAgentsGetATokenOnlyFromAnOperatorThatCanUseOne() {
         var seen = seen(spec(null, null)).build();
-        var with = (Step.Generate)
-                new PostgresReconciler(true).reconcile(seen).steps().get(0);
-        var without = (Step.Generate)
-                new PostgresReconciler(false).reconcile(seen).steps().get(0);
 
-        assertThat(with.secret().keys()).containsExactly("agent-token", "replication", "superuser");
-        assertThat(without.secret().keys()).containsExactly("replication", "superuser");
-    }
-
-    private static Stream<Step> flatten(List<Step> steps) {
-        return steps.stream()
-                .flatMap(step -> step instanceof Step.Independent part ? flatten(part.steps()) : Stream.of(step));
+        for (boolean tokens : List.of(true, false)) {
+            var plan = new PostgresReconciler(tokens).reconcile(seen);
+            var designation = PlannedSteps.of(plan).objects(V1ConfigMap.class).get(0);
+            assertThat(plan.withoutReports())
+                    .isEqualTo(ClusterResources.applyAll(seen, tokens).create(designation).withoutReports());
+        }
+        assertThat(ClusterResources.secret(seen, true).keys()).containsExactly("agent-token", "replication", "superuser");
+        assertThat(ClusterResources.secret(seen, false).keys()).containsExactly("replication", "superuser");
     }
 
     @Test
@@ -108,12 +105,11 @@ class PostgresReconcilerTest {
     void nothingIsChangedBeforeTheInstancesAnsweredOrWhileTheClusterIsPaused() {
         var map = configMap(Designation.first("db-1", Map.of()));
         assertThat(plan(seen(spec(null, null)).owned(V1ConfigMap.class, List.of(map)))
-                        .steps())
-                .isEmpty();
+                        .hasSteps()).isFalse();
         var paused = plan(seen(spec(null, true))
                 .owned(V1ConfigMap.class, List.of(map))
                 .externalState(Instances.class, ExternalState.known(new Instances(new TreeMap<>()))));
-        assertThat(paused.steps()).isEmpty();
+        assertThat(paused.hasSteps()).isFalse();
         assertThat(condition(paused, Condition.READY).reason()).isEqualTo("Paused");
     }
 
@@ -128,9 +124,9 @@ class PostgresReconcilerTest {
             """)
     void otherStorageIsReportedAndALostPodReturnsOnItsUnchangedVolume(
             String size, @Nullable String storageClass, String message) {
-        var storage = new PostgresSpec.Storage(size, storageClass);
+        var storage = new ClusterSpec.Storage(size, storageClass);
         var spec = new ClusterSpec(1, null, storage, null, null, null, null, null, null, null);
-        var claim = InstancePod.claim(seen(spec).build(), "db-1", new PostgresSpec.Storage("1Gi", "slow"));
+        var claim = InstancePod.claim(seen(spec).build(), "db-1", new ClusterSpec.Storage("1Gi", "slow"));
 
         var plan = plan(seen(spec)
                 .owned(V1ConfigMap.class, List.of(configMap(Designation.first("db-1", Map.of()))))
@@ -138,9 +134,8 @@ class PostgresReconcilerTest {
                 .externalState(Instances.class, ExternalState.known(new Instances(new TreeMap<>()))));
 
         assertThat(condition(plan, "SpecAccepted").message()).contains(message);
-        assertThat(flatten(plan.steps()).toList())
-                .anyMatch(step -> step instanceof Step.Create create && create.object() instanceof V1Pod)
-                .noneMatch(step -> step instanceof Step.Apply it && it.object() instanceof V1PersistentVolumeClaim);
+        assertThat(PlannedSteps.of(plan).objects(V1Pod.class)).isNotEmpty();
+        assertThat(plan.applied(V1PersistentVolumeClaim.class)).isEmpty();
     }
 
     @Test
@@ -149,10 +144,9 @@ class PostgresReconcilerTest {
             var meta = new Meta("default", name, "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
             var resource = new Resource<>(meta, spec(null, null), (PostgresStatus) null);
             var plan = new PostgresReconciler(true)
-                    .reconcile(Observed.of(PostgresCluster.WHOLE, resource)
-                            .defaults(Defaults.V0_6)
+                    .reconcile(Observed.of(PostgresCluster.KIND, resource)
                             .build());
-            assertThat(plan.steps()).isEmpty();
+            assertThat(plan.hasSteps()).isFalse();
             assertThat(condition(plan, "SpecAccepted").message()).contains("metadata.name");
         }
     }

@@ -6,7 +6,6 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.agent.AgentConfig;
 import io.operatorlib.internal.json.Codec;
@@ -27,7 +26,7 @@ class StoredClustersTest {
         JsonObject cluster = read("postgres.yaml", "PostgresCluster");
         JsonObject map = read("postgres.yaml", "ConfigMap");
 
-        var spec = Codec.SHARED.resource(PostgresCluster.WHOLE, cluster).spec();
+        var spec = Codec.SHARED.resource(PostgresCluster.KIND, cluster).spec();
         var designation = AgentConfig.read(Codec.SHARED.decode(V1ConfigMap.class, map), Designation.class);
 
         assertThat(Codec.SHARED.encode(spec)).isEqualTo(cluster.get("spec"));
@@ -40,7 +39,7 @@ class StoredClustersTest {
     void anExportInTheOldVersionConvertsBackWhole() throws IOException {
         JsonObject export = read("postgres-as-v1alpha1.yaml", "PostgresCluster");
 
-        assertThat(Json.parse(PostgresCluster.WHOLE_CONVERSION.convert(export.toString(), "v1beta1"))
+        assertThat(Json.parse(PostgresCluster.CONVERSION.convert(export.toString(), "v1beta1"))
                         .asMap())
                 .containsEntry("spec", read("postgres.yaml", "PostgresCluster").get("spec"))
                 .containsEntry(
@@ -50,9 +49,8 @@ class StoredClustersTest {
     @Test
     void aNewPodGetsTheRememberedDefaultImage() throws IOException {
         var cluster =
-                Codec.SHARED.resource(PostgresCluster.WHOLE, read("postgres-default-image.yaml", "PostgresCluster"));
-        var seen = Observed.of(PostgresCluster.WHOLE, cluster)
-                .defaults(Defaults.V0_6)
+                Codec.SHARED.resource(PostgresCluster.KIND, read("postgres-default-image.yaml", "PostgresCluster"));
+        var seen = Observed.of(PostgresCluster.KIND, cluster)
                 .owned(V1Pod.class, List.of())
                 .build();
 

@@ -219,41 +219,7 @@ final class HelmChartIT {
                  affinity: null, tolerations: null, env: null, podSecurityContext: null, priorityClassName: null}
                 """)) {
             var expected = renderWithoutContents(helm, released(Releases.last(), "chart"), values);
-            expected.forEach(HelmChartIT::drainWebhook);
-            expected.forEach(HelmChartIT::allowDeletionWithTerminatingClaims);
             assertThat(renderWithoutContents(helm, CHART, values)).containsAll(expected);
-        }
-    }
-
-    /** A correction since 0.5.0, as in {@code tools/compatibility/corrections.txt}. */
-    private static void allowDeletionWithTerminatingClaims(JsonObject object) {
-        if (Json.text(object, "metadata", "name").equals("etcd-volume-retention")) {
-            String retained = "variables.reported[0].status == 'True'";
-            for (JsonObject variable : Json.objects(object, "spec", "variables")) {
-                variable.addProperty(
-                        "expression",
-                        Json.text(variable, "expression")
-                                .replace(
-                                        retained, retained + " || variables.reported[0].reason == 'ClaimTerminating'"));
-            }
-        }
-    }
-
-    /** A correction since 0.5.0, as in {@code tools/compatibility/corrections.txt}. */
-    private static void drainWebhook(JsonObject object) {
-        if (Json.text(object, "kind").equals("Service")) {
-            if (Json.object(object, "spec").remove("publishNotReadyAddresses") != null) {
-                JsonObject metadata = Json.object(object, "metadata");
-                JsonObject annotations = Json.object(metadata, "annotations");
-                annotations.addProperty("operatorlib.io/unready-addresses", "on-demand");
-                metadata.add("annotations", annotations);
-            }
-        } else if (Json.text(object, "kind").equals("Deployment")) {
-            JsonObject pod = Json.object(object, "spec", "template", "spec");
-            pod.addProperty("terminationGracePeriodSeconds", 35);
-            Json.objects(pod, "containers")
-                    .get(0)
-                    .add("lifecycle", Json.parse("{\"preStop\":{\"sleep\":{\"seconds\":5}}}"));
         }
     }
 

@@ -2,7 +2,7 @@ package io.operatorlib.etcd.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.legacy.CoreOsManifests;
+import io.operatorlib.etcd.internal.coreos.conversion.CoreOsManifests;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;

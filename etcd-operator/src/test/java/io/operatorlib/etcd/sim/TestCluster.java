@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.etcd.AllVersions;
@@ -97,7 +96,7 @@ public final class TestCluster {
 
     private void runOperator() {
         kubernetes.operator(
-                program((etcd, name) -> EtcdOperator.ofClusters(etcd).defaults(Defaults.V0_6)));
+                program((etcd, name) -> EtcdOperator.ofClusters(etcd)));
     }
 
     /** A cluster with all versions of the custom resources, and their conversion webhook. */
@@ -116,7 +115,6 @@ public final class TestCluster {
                 NODE,
                 test -> test.kubernetes.operator(ports -> EtcdOperator.ofClusters(
                                 new ModelEtcdClient(test.model, ports))
-                        .defaults(Defaults.V0_6)
                         .start(OperatorEnvironment.of(ports.kubeApi(), new FixedRandom(ports.scheduler()))
                                 .tracing(ports.environment().tracing()))));
     }
@@ -131,7 +129,7 @@ public final class TestCluster {
         return of(
                 sim,
                 role,
-                etcd -> EtcdOperator.ofClusters(deception.apply(etcd)).defaults(Defaults.V0_6));
+                etcd -> EtcdOperator.ofClusters(deception.apply(etcd)));
     }
 
     public static TestCluster of(Sim sim, InstallManifestRbac role, Function<Etcd, Operator> operator) {

@@ -1,7 +1,6 @@
 package io.operatorlib.postgres.instance;
 
 import io.operatorlib.OperatorEnvironment;
-import io.operatorlib.Ports;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.agent.Agent;
 import io.operatorlib.agent.AgentConfig;
@@ -95,16 +94,6 @@ public final class Instance implements Agent {
     private boolean rewound;
     private boolean rewindFailed;
     private boolean startedInVain;
-
-    /**
-     * Starts to compete for the Lease.
-     *
-     * @deprecated use {@link #Instance(Identity, OperatorEnvironment, Server)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Instance(Identity identity, Ports ports, Server server) {
-        this(identity, ports.environment(), server);
-    }
 
     /** Starts to compete for the Lease when the designation names this instance; {@link #run} does everything else. */
     public Instance(Identity identity, OperatorEnvironment environment, Server server) {

@@ -1,6 +1,5 @@
 package io.operatorlib.postgres.demo;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.agent.Agents;
 import io.operatorlib.postgres.InstanceState;
 import io.operatorlib.postgres.Instances;
@@ -26,7 +25,6 @@ public final class OperatorByName {
                     addresses.keySet().forEach(name -> hosts.put(name, host(name)));
                     return new Instances(agents.ask(hosts, revision, InstanceState.class));
                 })
-                .defaults(Defaults.V0_6)
                 .run(args);
     }
 

@@ -3,7 +3,6 @@ package io.operatorlib.postgres.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.postgres.Operators;
@@ -91,7 +90,7 @@ final class TestCluster {
                     var asking = instances.asking(ports);
                     var operator = tokens.getAsBoolean()
                             ? Operators.create(asking)
-                            : PostgresOperator.create(asking.apply("")).defaults(Defaults.V0_6);
+                            : PostgresOperator.create(asking.apply(""));
                     operator.start(ports.environment());
                 }));
     }

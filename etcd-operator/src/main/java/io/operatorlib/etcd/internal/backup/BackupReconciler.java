@@ -1,10 +1,10 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.kubernetes.client.common.KubernetesObject;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import java.time.Duration;
@@ -44,9 +44,6 @@ public final class BackupReconciler {
     }
 
     public static Plan<BackupStatus> plan(Observed<BackupSpec, BackupStatus> seen, OperatorImage image) {
-        if (seen.deleting()) {
-            return Plan.withoutStatus(); // Kubernetes deletes what the backup owns; the snapshots stay
-        }
         var first = PlainTextGuard.endPlainSchedule(seen).or(() -> PlainTextGuard.lift(seen));
         if (first.isPresent()) {
             return new BackupReport(seen, List.of(), Optional.empty())
@@ -56,9 +53,7 @@ public final class BackupReconciler {
         var known = image.in(seen);
         var plan = LingeringSidecars.end(seen, new BackupReconciler(seen, known.orElse("")).plan(known.isEmpty()));
         // a Job that is being replaced needs no diagnosis
-        return plan.steps().stream().noneMatch(Step.Delete.class::isInstance)
-                ? plan.and(new BackupReport(seen, seen.watched(BackupJob.class), Optional.empty()).probe())
-                : plan;
+        return plan.deletes(KubernetesObject.class) ? plan : plan.and(new BackupReport(seen, seen.watched(BackupJob.class), Optional.empty()).probe());
     }
 
     private Plan<BackupStatus> plan(boolean withoutImage) {
@@ -148,7 +143,7 @@ public final class BackupReconciler {
 
     /** Adds what the pods of a Job need before they can start. */
     private Plan<BackupStatus> prepare(Plan<BackupStatus> before) {
-        if (before.steps().stream().anyMatch(Step.Apply.class::isInstance)) {
+        if (!before.applied(KubernetesObject.class).isEmpty()) {
             return before; // for another Job of this plan
         }
         var plan = seen.spec().serviceAccountName() == null ? before.apply(resources.serviceAccount()) : before;

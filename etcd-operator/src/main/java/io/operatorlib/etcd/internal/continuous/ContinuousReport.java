@@ -82,13 +82,7 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
         if (pod.runs()
                 && seen.externalState(UploaderState.class) instanceof ExternalState.Unknown<UploaderState> unknown) {
             if (unknown.pending()) { // the status stays as it is until the poll has ended
-                return new Plan<>(
-                        null,
-                        snapshots.steps(),
-                        List.of(),
-                        List.of(),
-                        snapshots.finalizers(),
-                        snapshots.requeueAfter());
+                return snapshots.withoutReports();
             }
             if (!isStarting(pod.madeAt())) {
                 return reportFailure(

@@ -2,7 +2,7 @@ package io.operatorlib.etcd.internal.coreos;
 
 import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
-import io.operatorlib.etcd.legacy.Trees;
+import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +58,8 @@ public final class CoreOsMigrationReport {
     }
 
     private static String key(Map<String, Object> object) {
-        return Trees.text(object, "metadata", "namespace").orElse("default") + "/"
-                + Trees.text(object, "metadata", "name").orElse("");
+        return JsonTree.text(object, "metadata", "namespace").orElse("default") + "/"
+                + JsonTree.text(object, "metadata", "name").orElse("");
     }
 
     private void cluster(String key, Map<String, Object> cluster, List<CoreOsPod> members) {
@@ -84,7 +84,7 @@ public final class CoreOsMigrationReport {
         objects.stream()
                 .filter(object -> "Endpoints".equals(object.get("kind"))
                         && key(object).equals(namespace + "/" + CoreOsOperator.NAME))
-                .flatMap(object -> Trees.text(object, "metadata", "annotations", CoreOsOperator.LOCK).stream())
+                .flatMap(object -> JsonTree.text(object, "metadata", "annotations", CoreOsOperator.LOCK).stream())
                 .map(lock -> new CoreOsOperator(namespace, lock))
                 .filter(old -> old.until().isPresent())
                 .forEach(old -> obstacles.add(old.advice()));

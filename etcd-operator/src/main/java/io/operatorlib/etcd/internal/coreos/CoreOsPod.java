@@ -1,7 +1,7 @@
 package io.operatorlib.etcd.internal.coreos;
 
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
-import io.operatorlib.etcd.legacy.Trees;
+import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,20 +29,20 @@ record CoreOsPod(
     /** Reads a manifest; empty if it is another object. */
     static Optional<CoreOsPod> of(Map<String, Object> object) {
         boolean member = "Pod".equals(object.get("kind"))
-                && "etcd".equals(Trees.at(object, "metadata", "labels", Labels.APP))
-                && Trees.at(object, "metadata", "labels", Labels.MEMBER) != null
-                && Trees.at(object, "metadata", "labels", Labels.CLUSTER_UID) == null;
-        return Trees.text(object, "metadata", "labels", Labels.CLUSTER)
+                && "etcd".equals(JsonTree.at(object, "metadata", "labels", Labels.APP))
+                && JsonTree.at(object, "metadata", "labels", Labels.MEMBER) != null
+                && JsonTree.at(object, "metadata", "labels", Labels.CLUSTER_UID) == null;
+        return JsonTree.text(object, "metadata", "labels", Labels.CLUSTER)
                 .filter(cluster -> member)
                 .map(cluster -> new CoreOsPod(
-                        Trees.text(object, "metadata", "namespace").orElse("default"),
-                        Trees.text(object, "metadata", "name").orElse(""),
+                        JsonTree.text(object, "metadata", "namespace").orElse("default"),
+                        JsonTree.text(object, "metadata", "name").orElse(""),
                         cluster,
-                        Trees.text(object, "status", "phase").orElse("Unknown"),
+                        JsonTree.text(object, "status", "phase").orElse("Unknown"),
                         objects(object, "status", "conditions")
                                 .anyMatch(condition -> "Ready".equals(condition.get("type"))
                                         && "True".equals(condition.get("status"))),
-                        Trees.text(object, "metadata", "annotations", "etcd.version"),
+                        JsonTree.text(object, "metadata", "annotations", "etcd.version"),
                         objects(object, "spec", "volumes")
                                 .anyMatch(volume -> volume.containsKey("persistentVolumeClaim")),
                         objects(object, "spec", "volumes")
@@ -51,7 +51,7 @@ record CoreOsPod(
     }
 
     private static Stream<Map<?, ?>> objects(Map<String, Object> in, String... path) {
-        return Trees.at(in, path) instanceof List<?> list
+        return JsonTree.at(in, path) instanceof List<?> list
                 ? list.stream().filter(Map.class::isInstance).map(entry -> (Map<?, ?>) entry)
                 : Stream.empty();
     }

@@ -4,9 +4,9 @@ import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.spec.UnsupportedLegacyFields;
 import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
-import io.operatorlib.etcd.legacy.BackupConversion;
-import io.operatorlib.etcd.legacy.ClusterConversion;
-import io.operatorlib.etcd.legacy.Trees;
+import io.operatorlib.etcd.internal.coreos.conversion.BackupConversion;
+import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
+import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import io.operatorlib.yaml.KubeYaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,7 +41,7 @@ public record ManifestImport(String manifests, List<String> notes) {
     private static void add(Map<String, Object> object, List<String> manifests, List<String> notes) {
         String apiVersion = String.valueOf(object.get("apiVersion"));
         String kind = String.valueOf(object.get("kind"));
-        var metadata = Trees.object(object, "metadata");
+        var metadata = JsonTree.object(object, "metadata");
         String what = kind + " " + metadata.get("name");
         if (isCluster(object)) {
             var spec = spec(object);
@@ -49,11 +49,11 @@ public record ManifestImport(String manifests, List<String> notes) {
             notes(spec).forEach(note -> notes.add(what + note));
         } else if (kind.equals("EtcdRestore")
                 && apiVersion.equals(V1BETA2)
-                && !Trees.object(object, "status").isEmpty()) {
+                && !JsonTree.object(object, "status").isEmpty()) {
             notes.add(
                     what + " is left out: the CoreOS operator has dealt with it, and it would replace the data again");
         } else if (apiVersion.equals(V1BETA2) && BackupConversion.KINDS.contains(kind)) {
-            manifests.add(KubeYaml.write(today(kind, metadata, Trees.object(BackupConversion.toHub(object), "spec"))));
+            manifests.add(KubeYaml.write(today(kind, metadata, JsonTree.object(BackupConversion.toHub(object), "spec"))));
             if (kind.equals("EtcdRestore")) {
                 notes.add(what + " replaces the data of its cluster when it is applied: leave it out if that is done");
             }
@@ -70,19 +70,19 @@ public record ManifestImport(String manifests, List<String> notes) {
 
     /** The spec of a cluster, converted to {@code v1}. */
     static Map<String, Object> spec(Map<String, Object> cluster) {
-        var spec = Trees.object(cluster, "spec");
+        var spec = JsonTree.object(cluster, "spec");
         if (spec.get("size") instanceof String size && size.strip().matches("[0-9]{1,9}")) {
             spec.put("size", Long.valueOf(size.strip())); // templates often put quotation marks around numbers
         }
         var read = new LinkedHashMap<>(cluster);
         read.put("spec", spec);
-        return withPodSettings(Trees.object(ClusterConversion.toHub(read), "spec"));
+        return withPodSettings(JsonTree.object(ClusterConversion.toHub(read), "spec"));
     }
 
     /** Moves labels and annotations of pods to their fields. The conversion leaves them where old objects have them stored. */
     private static Map<String, Object> withPodSettings(Map<String, Object> spec) {
-        var legacy = Trees.object(spec, "legacy");
-        var pod = Trees.object(legacy, "pod");
+        var legacy = JsonTree.object(spec, "legacy");
+        var pod = JsonTree.object(legacy, "pod");
         for (String name : List.of("labels", "annotations")) {
             JsonTree.take(pod, name, Map.class, value -> JsonTree.put(spec, value, "pod", name));
         }
@@ -125,7 +125,7 @@ public record ManifestImport(String manifests, List<String> notes) {
         } else {
             SpecCheck.unsafe(version, null).forEach(problem -> notes.add(": spec." + problem));
         }
-        var legacy = Trees.object(spec, "legacy");
+        var legacy = JsonTree.object(spec, "legacy");
         List<String> unsupported = UnsupportedLegacyFields.unsupported(legacy);
         if (!unsupported.isEmpty()) {
             notes.add(": " + UnsupportedLegacyFields.advice(unsupported));

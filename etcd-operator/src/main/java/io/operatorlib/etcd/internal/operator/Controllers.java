@@ -68,9 +68,6 @@ import java.util.Optional;
 /**
  * The controllers of the operator, one for each kind of custom resource. For each kind, one method declares what the controller
  * observes and how it acts, and the method after it shows the order in which the plan is made.
- *
- * <p>A program that embeds the operator may run the controllers with {@link io.operatorlib.Defaults#V0_2}, so the reconcilers of backups
- * and restores also expect a deleted resource.
  */
 public final class Controllers {
     /** Volume claims can outlive their cluster, so they are watched rather than owned. */

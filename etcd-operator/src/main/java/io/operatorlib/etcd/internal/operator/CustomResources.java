@@ -8,8 +8,8 @@ import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.restore.Restores;
-import io.operatorlib.etcd.legacy.BackupConversion;
-import io.operatorlib.etcd.legacy.ClusterConversion;
+import io.operatorlib.etcd.internal.coreos.conversion.BackupConversion;
+import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
 import java.util.List;
 import java.util.ResourceBundle;
 

@@ -112,8 +112,7 @@ final class RequestLabels {
     private static <S, T> Optional<Plan<T>> repair(
             Observed<S, T> seen, String app, Function<Observed<S, T>, Optional<Missing>> find) {
         return seen.lookedUp(V1ConfigMap.class).stream()
-                .filter(map -> !seen.deleting()
-                        && find.apply(seen)
+                .filter(map ->  find.apply(seen)
                                 .filter(missing -> missing.matches(map))
                                 .isPresent())
                 .findFirst()

@@ -57,9 +57,6 @@ public final class ClusterReconciler {
             Optional<String> operatorImage,
             List<NodeView> nodes,
             boolean observesUploaders) {
-        if (seen.deleting()) {
-            return Plan.withoutStatus(); // Kubernetes deletes what the cluster owns; that needs no quorum
-        }
         var view = view(seen, operatorImage, nodes);
         var state = Lifecycle.of(view, operatorImage);
         var certificates =

@@ -48,7 +48,7 @@ final class Replacement {
 
     Contribution work() {
         var plan = exchangeMembers();
-        if (!plan.steps().isEmpty()) {
+        if (plan.hasSteps()) {
             return propose(plan, UNDER_WAY);
         }
         if (view.findMembership()

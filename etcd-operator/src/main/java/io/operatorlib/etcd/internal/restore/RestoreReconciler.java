@@ -45,10 +45,7 @@ public final class RestoreReconciler {
     }
 
     public static Plan<RestoreStatus> plan(Observed<RestoreSpec, RestoreStatus> seen, Optional<String> operatorImage) {
-        return seen.deleting()
-                ? Plan.withoutStatus() // the request is deleted with it, which ends a restore that has not replaced
-                // the data
-                : new RestoreReconciler(seen).plan(operatorImage);
+        return new RestoreReconciler(seen).plan(operatorImage);
     }
 
     private Plan<RestoreStatus> plan(Optional<String> operatorImage) {

@@ -128,7 +128,7 @@ public final class RestoreSteps {
                         view.now(),
                         before ->
                                 before.patch(map, BootstrapRecord.annotate(BootstrapRecord.WIPING, "etcdutl failed"))))
-                .filter(any -> !any.steps().isEmpty() || any.requeueAfter().isPresent());
+                .filter(planned -> planned.hasSteps() || planned.requeueAfter().isPresent());
         return plan.map(steps -> Contribution.waiting(
                 steps,
                 Reason.POD_NOT_RUNNING,
@@ -147,7 +147,7 @@ public final class RestoreSteps {
         var upkeep = target.deleteLeftovers(choice.map(SourceChoice::readers).orElse(List.of()))
                 .and(completeRecord())
                 .and(target.refuseOtherIds());
-        if (!upkeep.steps().isEmpty()) {
+        if (upkeep.hasSteps()) {
             return upkeep;
         }
         if (request.isEmpty()) {

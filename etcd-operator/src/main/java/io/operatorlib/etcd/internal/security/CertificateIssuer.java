@@ -81,7 +81,7 @@ public final class CertificateIssuer {
         var issuer = new CertificateIssuer(view);
         var due = issuer.plan();
         boolean fails = view.lastOutcome() instanceof Outcome.Failed failed && failed.creates("Secret");
-        if (fails && view.hasFormed() && !due.steps().isEmpty()) {
+        if (fails && view.hasFormed() && due.hasSteps()) {
             // only changes wait for a refused Secret: members still get their pods back, and their clients
             return Contribution.requiring(Plan.<ClusterStatus>withoutStatus().independently(due))
                     .with(Hold.of(
@@ -106,7 +106,7 @@ public final class CertificateIssuer {
         if (overlap.toSeconds() > 0) {
             return plan.requeueAfter(overlap);
         }
-        return plan.steps().isEmpty() && !needed ? plan : plan.requeueAfter(CHECK);
+        return plan.hasSteps() || needed ? plan.requeueAfter(CHECK) : plan;
     }
 
     /**

@@ -161,7 +161,7 @@ final class LostLabels {
                 plan = plan.patch(repair.part().named(), Map.of("metadata", Map.of("labels", repair.labels())));
             }
         }
-        return Optional.of(plan.steps().isEmpty() ? plan : plan.warningEvent("LabelsRestored", describe()));
+        return Optional.of(plan.hasSteps() ? plan.warningEvent("LabelsRestored", describe()) : plan);
     }
 
     /** For people. */

@@ -9,7 +9,6 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.Selection;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ public final class ReturnedBackups {
             for (KubernetesObject left : seen.watched(type)) {
                 var metadata = Ownership.change(Ownership.meta(left.getMetadata()), seen, true);
                 adoptions =
-                        applies(plan.steps(), left) ? adoptions.patch(left, Map.of("metadata", metadata)) : adoptions;
+                        applies(plan, left) ? adoptions.patch(left, Map.of("metadata", metadata)) : adoptions;
             }
         }
         return adoptions.and(plan);
@@ -53,14 +52,8 @@ public final class ReturnedBackups {
         });
     }
 
-    private static boolean applies(List<Step> steps, KubernetesObject left) {
-        return steps.stream()
-                .anyMatch(step -> step instanceof Step.Independent group
-                        ? applies(group.steps(), left)
-                        : step instanceof Step.Apply apply
-                                && left.getClass().isInstance(apply.object())
-                                && Objects.equals(
-                                        apply.object().getMetadata().getName(),
-                                        left.getMetadata().getName()));
+    private static boolean applies(Plan<?> plan, KubernetesObject left) {
+        return plan.applied(left.getClass()).stream()
+                .anyMatch(object -> Objects.equals(object.getMetadata().getName(), left.getMetadata().getName()));
     }
 }

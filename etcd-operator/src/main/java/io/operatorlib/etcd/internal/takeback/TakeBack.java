@@ -6,9 +6,7 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.Resource;
 import io.operatorlib.Selection;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
@@ -84,13 +82,6 @@ public final class TakeBack {
     private static <K extends KubernetesObject, V> Controller<ClusterSpec, ClusterStatus> watch(
             Controller<ClusterSpec, ClusterStatus> controller, Selection<K, V> selection) {
         return controller.watches(selection, (V object) -> Part.clusterOf(object));
-    }
-
-    /** Starts an observation in which no objects of earlier clusters exist, for a caller that does not watch them. */
-    public static Observed.Builder<ClusterSpec, ClusterStatus> observed(Resource<ClusterSpec, ClusterStatus> cluster) {
-        var builder = Observed.of(ClusterSpec.KIND, cluster);
-        Part.CLASSES.forEach(type -> builder.watched(type, List.of()));
-        return builder;
     }
 
     /** What has to happen before anything else; empty if the cluster goes its usual way. */
@@ -181,10 +172,7 @@ public final class TakeBack {
             var part = Part.of(pod);
             plan = strays.contains(part) && part.isFree(view.seen()) ? Disruption.deleteIdlePod(plan, view, pod) : plan;
         }
-        return plan.steps().isEmpty()
-                ? adopt(Adoption.ofNewCluster(view))
-                : Optional.of(Contribution.waiting(
-                        plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept"));
+        return plan.hasSteps() ? Optional.of(Contribution.waiting(plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept")) : adopt(Adoption.ofNewCluster(view));
     }
 
     private Optional<Contribution> begin(EarlierCluster cluster) {
@@ -202,10 +190,7 @@ public final class TakeBack {
 
     private Optional<Contribution> adopt(Adoption adoption) {
         var plan = adoption.plan(strays);
-        return plan.steps().isEmpty()
-                ? Optional.empty()
-                : Optional.of(Contribution.waiting(
-                        plan, Reason.TAKING_BACK, "adopting the objects of an earlier EtcdCluster of this name"));
+        return plan.hasSteps() ? Optional.of(Contribution.waiting(plan, Reason.TAKING_BACK, "adopting the objects of an earlier EtcdCluster of this name")) : Optional.empty();
     }
 
     /** Without the wait, the operator would replace a member or a CA that is about to arrive. */

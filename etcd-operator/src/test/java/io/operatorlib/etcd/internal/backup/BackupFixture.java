@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.testing.PlannedSteps;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -17,13 +19,11 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Condition;
-import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
@@ -91,7 +91,6 @@ final class BackupFixture {
     Observed<BackupSpec, BackupStatus> seen() {
         var meta = new Meta("ns", "nightly", "uid-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
         return Observed.of(BackupSpec.KIND, new Resource<>(meta, new Gson().fromJson(spec, BackupSpec.class), status))
-                .defaults(Defaults.V0_6)
                 .owned(V1CronJob.class, cronJobs)
                 .owned(V1ServiceAccount.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
@@ -120,14 +119,8 @@ final class BackupFixture {
         return created(V1Job.class).orElseThrow();
     }
 
-    <T> Optional<T> created(Class<T> type) {
-        return plan().steps().stream()
-                .map(step -> step instanceof Step.Create create
-                        ? create.object()
-                        : step instanceof Step.Apply apply ? apply.object() : new V1Pod())
-                .filter(type::isInstance)
-                .map(type::cast)
-                .findFirst();
+    <T extends KubernetesObject> Optional<T> created(Class<T> type) {
+        return PlannedSteps.of(plan()).objects(type).stream().findFirst();
     }
 
     /** The Job of the plan as the API server returns it, in a state: Complete, Failed, or empty while it runs. */

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.Condition;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import java.util.List;
@@ -64,7 +65,7 @@ final class BackupKeysTest {
         var backup = backup(",'encryption':" + encryption);
 
         assertThat(backup.ready()).startsWith("False SpecInvalid: spec.encryption.secret");
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
     }
 
     @Test

@@ -2,12 +2,12 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -154,7 +154,7 @@ final class BackupPodsTest {
         var backup = new BackupFixture(withPod("{template: {spec: {" + fields + "}}}"));
 
         assertThat(backup.ready()).startsWith("False SpecInvalid: spec.pod.template.spec." + problem);
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
     }
 
     @Test
@@ -206,8 +206,8 @@ final class BackupPodsTest {
     void aJobWhoseSidecarStaysIsEndedAfterItsSnapshotAndKeepsTheResult() {
         var backup = outlived(BackupFixture.STORED, "");
         var job = new BackupFixture(ONCE).created();
-        var patch = (Step.Patch) backup.plan().steps().get(0);
-        assertThat(patch.target().key().name()).isEqualTo(job.getMetadata().getName());
+        var patch = (Planned.Patch) Planned.steps(backup.plan()).get(0);
+        assertThat(patch.name()).isEqualTo(job.getMetadata().getName());
         assertThat(patch.patch().toString()).contains("activeDeadlineSeconds=1", BackupFixture.STORED);
 
         job.getMetadata()
@@ -215,7 +215,7 @@ final class BackupPodsTest {
                 .putAnnotationsItem(BackupJob.RESULT, BackupFixture.STORED);
         backup.job(job, "Failed").pods.clear();
         assertThat(backup.ready()).startsWith("True SnapshotStored: the last snapshot is etcd/ns/db/");
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
     }
 
     @Test
@@ -223,15 +223,15 @@ final class BackupPodsTest {
         var backup = outlived(BackupFixture.STORED, "");
         backup.age = Duration.ofSeconds(11);
 
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
         assertThat(backup.plan().requeueAfter()).contains(Duration.ofSeconds(4));
     }
 
     @Test
     void aPodWhoseSidecarStaysAfterAFailureIsEndedOnceSoThatTheJobTriesAgain() {
-        var patch = (Step.Patch) outlived("no", "").plan().steps().get(0);
+        var patch = (Planned.Patch) Planned.steps(outlived("no", "").plan()).get(0);
 
-        assertThat(patch.target().key().name()).isEqualTo("p");
-        assertThat(outlived("no", "activeDeadlineSeconds: 1").plan().steps()).isEmpty();
+        assertThat(patch.name()).isEqualTo("p");
+        assertThat(Planned.steps(outlived("no", "activeDeadlineSeconds: 1").plan())).isEmpty();
     }
 }

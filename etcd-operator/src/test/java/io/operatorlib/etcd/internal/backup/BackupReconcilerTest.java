@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
@@ -10,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Outcome;
-import io.operatorlib.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -156,7 +156,7 @@ final class BackupReconcilerTest {
         var status = Objects.requireNonNull(backup.plan().status());
         assertThat(Objects.requireNonNull(status.snapshot()).revision()).isEqualTo(17);
         assertThat(status.lastVerified()).isEqualTo(Instant.parse("2030-01-01T00:00:00Z"));
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
     }
 
     private static V1Job backupJob(String spec) {
@@ -209,7 +209,7 @@ final class BackupReconcilerTest {
     @Test
     void aCorrectedSpecGetsAnotherJobAndTheFormerOneIsDeleted() {
         var backup = new BackupFixture(ONCE).job("Failed").edited(ONCE.replace("backups/etcd", "backups/other"));
-        assertThat(backup.plan().steps()).anyMatch(Step.Delete.class::isInstance);
+        assertThat(Planned.steps(backup.plan())).anyMatch(Planned.Delete.class::isInstance);
         assertThat(container(backup.created()).getArgs()).contains("s3://backups/other");
     }
 
@@ -217,7 +217,7 @@ final class BackupReconcilerTest {
     void anotherImageOfTheOperatorDoesNotRepeatABackup() {
         var backup = new BackupFixture(ONCE).job("Complete");
         backup.image = "registry.example.com/etcd-operator:3";
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
     }
 
     @Test
@@ -268,7 +268,7 @@ final class BackupReconcilerTest {
     private static void refused(String spec, String advice) {
         var backup = new BackupFixture(spec);
         assertThat(backup.ready()).startsWith("False SpecInvalid").contains(advice);
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
     }
 
     @Test
@@ -290,7 +290,7 @@ final class BackupReconcilerTest {
     void aBackupOfAStartingClusterLearnsWhetherItsPodIsAdmittedAndUsesNoTry() {
         var backup = new BackupFixture(ONCE);
         backup.members.clear();
-        assertThat(backup.plan().steps()).as("the members come first").isEmpty();
+        assertThat(Planned.steps(backup.plan())).as("the members come first").isEmpty();
 
         backup.members.add(new MemberEncryption("ns", "db", "db-a", /* voter= */ false, null));
         var trial = backup.created();
@@ -302,12 +302,12 @@ final class BackupReconcilerTest {
         backup.member("db-b", "null");
         assertThat(backup.created().getSpec().getTemplate().getSpec().getSchedulingGates())
                 .isNullOrEmpty();
-        assertThat(backup.plan().steps())
-                .filteredOn(Step.Delete.class::isInstance)
+        assertThat(Planned.steps(backup.plan()))
+                .filteredOn(Planned.Delete.class::isInstance)
                 .hasSize(1);
         backup.edited(ONCE.replaceFirst("[{]", "{'schedule':{'cron':'0 4 * * *'},"));
-        assertThat(backup.plan().steps())
-                .filteredOn(Step.Delete.class::isInstance)
+        assertThat(Planned.steps(backup.plan()))
+                .filteredOn(Planned.Delete.class::isInstance)
                 .hasSize(1);
     }
 }

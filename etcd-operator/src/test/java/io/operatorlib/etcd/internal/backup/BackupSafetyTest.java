@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.operatorlib.Outcome;
@@ -103,7 +104,7 @@ final class BackupSafetyTest {
         backup.members.clear();
 
         assertThat(backup.ready()).startsWith("False Pending");
-        assertThat(backup.plan().steps()).isEmpty();
+        assertThat(Planned.steps(backup.plan())).isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1CronJobStatus;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -9,7 +10,6 @@ import io.operatorlib.Meta;
 import io.operatorlib.Outcome;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.internal.engine.attempt.FailureCauses;
-import io.operatorlib.internal.engine.markers.DryRunCreation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -54,7 +54,7 @@ final class BackupScheduleTest {
         assertThat(readyAt(DUE.plusSeconds(45)))
                 .startsWith("False JobNotCreated")
                 .contains("2029-12-31T03:00:00Z", "quota", "kubectl describe cronjob nightly-backup");
-        assertThat(backup.plan().steps().stream().flatMap(step -> DryRunCreation.of(step).stream()))
+        assertThat(Planned.steps(backup.plan()).stream().flatMap(step -> step instanceof Planned.DryRun trial ? Stream.of(trial.object()) : Stream.empty()))
                 .singleElement()
                 .matches(job -> "nightly-backup".equals(job.getMetadata().getName()));
         backup.lastOutcome = new Outcome.Failed(

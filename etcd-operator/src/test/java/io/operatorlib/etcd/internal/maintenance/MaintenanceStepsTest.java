@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.maintenance;
 import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
@@ -13,7 +14,6 @@ import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
@@ -72,11 +72,11 @@ final class MaintenanceStepsTest {
     }
 
     private static void apply(ClusterFixture cluster, Plan<?> plan) {
-        for (Step step : plan.steps()) {
-            if (step instanceof Step.Apply apply && apply.object() instanceof V1PodDisruptionBudget budget) {
+        for (Planned step : Planned.steps(plan)) {
+            if (step instanceof Planned.Apply apply && apply.object() instanceof V1PodDisruptionBudget budget) {
                 cluster.budgets.clear();
                 cluster.budgets.add(budget);
-            } else if (step instanceof Step.Patch patch) {
+            } else if (step instanceof Planned.Patch patch) {
                 new Gson()
                         .toJsonTree(patch.patch())
                         .getAsJsonObject()

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.Outcome;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Reason;
@@ -20,7 +21,7 @@ final class ClusterConditionsTest {
     @ValueSource(strings = {"3.4.3", "3.4.21", "3.5.3", "v3.5.5"})
     void aVersionBelowTheMinimumForProductionIsRefused(String version) {
         var cluster = new ClusterFixture("{'size':3,'version':'" + version + "'}");
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False SpecInvalid");
         assertThat(cluster.message("Ready")).contains("spec.version is " + version, "choose 3.");
     }
@@ -77,7 +78,7 @@ final class ClusterConditionsTest {
     @ValueSource(strings = {"32Mi", "128Mi"})
     void aClusterStartsWithALargeLimitOfRequests(String limit) {
         var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':{'maxRequestBytes':'" + limit + "'}}");
-        assertThat(cluster.plan().steps()).isNotEmpty();
+        assertThat(Planned.steps(cluster.plan())).isNotEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("True Accepted");
     }
 
@@ -85,7 +86,7 @@ final class ClusterConditionsTest {
     void aTimeIsNoNumberOfRevisions() {
         var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':"
                 + "{'autoCompactionMode':'revision','autoCompactionRetention':'30m'}}");
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.message("SpecAccepted"))
                 .contains("spec.options.autoCompactionRetention is 30m", "number of revisions", "periodic");
     }
@@ -100,7 +101,7 @@ final class ClusterConditionsTest {
             })
     void sizesThatEtcdCannotUseAreRefused(String option) {
         var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':{" + option + "}}");
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.message("SpecAccepted")).contains("Bytes is ", "must be at least");
     }
 

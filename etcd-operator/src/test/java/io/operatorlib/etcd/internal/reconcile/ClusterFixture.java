@@ -1,5 +1,7 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.operatorlib.etcd.internal.takeback.FirstCluster;
+import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -10,14 +12,12 @@ import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Condition;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.MemberIds;
@@ -45,8 +45,6 @@ import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.RestoreSpec;
 import io.operatorlib.etcd.internal.restore.seed.SnapshotData;
-import io.operatorlib.etcd.internal.takeback.TakeBack;
-import io.operatorlib.internal.engine.markers.DryRunCreation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,8 +197,7 @@ public final class ClusterFixture {
                 List.of(),
                 NOW.minusSeconds(60),
                 null);
-        return TakeBack.observed(new Resource<ClusterSpec, ClusterStatus>(meta, spec, status))
-                .defaults(Defaults.V0_6)
+        return FirstCluster.observe(new Resource<ClusterSpec, ClusterStatus>(meta, spec, status))
                 .owned(PodView.class, pods.values().stream().map(PodView::of).toList())
                 .owned(V1ConfigMap.class, maps)
                 .owned(SnapshotRequest.class, List.of())
@@ -234,44 +231,30 @@ public final class ClusterFixture {
         return plan(Optional.empty());
     }
 
-    /** The plan, with all steps in one sequence. */
     public Plan<ClusterStatus> plan(Optional<String> operatorImage) {
-        var plan = ClusterReconciler.plan(seen(), operatorImage, nodes);
-        return new Plan<>(
-                plan.status(),
-                flatten(plan.steps()).toList(),
-                plan.conditions(),
-                plan.events(),
-                plan.finalizers(),
-                plan.requeueAfter());
+        return ClusterReconciler.plan(seen(), operatorImage, nodes);
     }
 
     /** The plan's steps as text, without those that apply Services and the PodDisruptionBudget. */
     public List<String> steps() {
-        return plan().steps().stream().flatMap(ClusterFixture::words).toList();
+        return Planned.steps(plan()).stream().flatMap(ClusterFixture::words).toList();
     }
 
-    static Stream<Step> flatten(List<Step> steps) {
-        return steps.stream()
-                .flatMap(step -> step instanceof Step.Independent part ? flatten(part.steps()) : Stream.of(step));
-    }
-
-    private static Stream<String> words(Step step) {
-        if (DryRunCreation.of(step).isPresent()) {
-            return Stream.of(
-                    "try " + DryRunCreation.of(step).orElseThrow().getMetadata().getName());
+    private static Stream<String> words(Planned step) {
+        if (step instanceof Planned.DryRun trial) {
+ return Stream.of("try " + trial.object().getMetadata().getName());
         }
-        if (step instanceof Step.Create create) {
+        if (step instanceof Planned.Create create) {
             return Stream.of(
                     "create " + create.object().getClass().getSimpleName().substring(2));
         }
-        if (step instanceof Step.Patch patch) {
-            return Stream.of("patch " + patch.target().key().name() + " " + patch.patch());
+        if (step instanceof Planned.Patch patch) {
+            return Stream.of("patch " + patch.name() + " " + patch.patch());
         }
-        if (step instanceof Step.Delete delete) {
-            return Stream.of("delete " + delete.target().key().name());
+        if (step instanceof Planned.Delete delete) {
+            return Stream.of("delete " + delete.name());
         }
-        return step instanceof Step.Perform perform ? Stream.of(perform.act().toString()) : Stream.of();
+        return step instanceof Planned.Run run ? Stream.of(run.action().toString()) : Stream.of();
     }
 
     public String reason(String type) {

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ContainerState;
@@ -11,7 +12,6 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudgetStatus;
 import io.operatorlib.ExternalState;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
@@ -73,7 +73,7 @@ final class ClusterReconcilerTest {
     void nothingChangesWhileTheCoreOsOperatorRenewsItsLock() {
         var cluster = new ClusterFixture(THREE);
         cluster.coreOsOperators.add(lock("ns", "2029-12-31T23:59:40Z"));
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False OldOperatorRuns");
         assertThat(cluster.plan().requeueAfter()).contains(Duration.ofSeconds(10));
 
@@ -91,7 +91,7 @@ final class ClusterReconcilerTest {
         var old = ClusterFixture.observed(cluster.pod().seed("db-0abc"));
         old.getMetadata().getLabels().remove(Labels.CLUSTER_UID);
         cluster.pods.put("db-0abc", old);
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False OldMembers");
     }
 
@@ -150,9 +150,7 @@ final class ClusterReconcilerTest {
     }
 
     private static V1PodDisruptionBudget budget(ClusterFixture cluster) {
-        return cluster.plan().steps().stream()
-                .filter(step -> step instanceof Step.Apply apply && apply.object() instanceof V1PodDisruptionBudget)
-                .map(step -> (V1PodDisruptionBudget) ((Step.Apply) step).object())
+        return cluster.plan().applied(V1PodDisruptionBudget.class).stream()
                 .findFirst()
                 .orElseThrow();
     }
@@ -186,7 +184,7 @@ final class ClusterReconcilerTest {
         var cluster = new ClusterFixture(PERSISTENT).formed();
         cluster.pods.remove("db-a");
         cluster.membership = ExternalState.pending("not polled since the last action");
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.plan().conditions()).isEmpty();
         assertThat(cluster.plan().status()).isNull();
     }
@@ -197,7 +195,7 @@ final class ClusterReconcilerTest {
         var before = BootstrapRecord.read(cluster.maps.get(0));
         cluster.maps.clear();
         assertThat(cluster.steps()).containsExactly("create ConfigMap");
-        var step = (Step.Create) cluster.plan().steps().get(0);
+        var step = (Planned.Create) Planned.steps(cluster.plan()).get(0);
         var after = BootstrapRecord.read((V1ConfigMap) step.object());
         assertThat(after.clusterId()).isEqualTo(before.clusterId());
         assertThat(after.token()).isEqualTo(before.token());
@@ -210,8 +208,8 @@ final class ClusterReconcilerTest {
         var five = PERSISTENT.replace("'size':3", "'size':5");
         var cluster = new ClusterFixture(PERSISTENT).formed().known().edited(five);
         assertThat(cluster.steps()).containsExactly("create Pod", "create PersistentVolumeClaim");
-        var created = (Step.Create) cluster.plan().steps().stream()
-                .filter(step -> step instanceof Step.Create create && create.object() instanceof V1Pod)
+        var created = (Planned.Create) Planned.steps(cluster.plan()).stream()
+                .filter(step -> step instanceof Planned.Create create && create.object() instanceof V1Pod)
                 .findFirst()
                 .orElseThrow();
         var pod = ClusterFixture.observed((V1Pod) created.object());
@@ -238,7 +236,7 @@ final class ClusterReconcilerTest {
         var cluster = new ClusterFixture(THREE).formed();
         cluster.pods.remove("db-a");
         cluster.known().edited("{'size':3,'version':'3.6.16','paused':true}");
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False Paused");
         assertThat(Objects.requireNonNull(cluster.plan().status()).members()).hasSize(3);
     }
@@ -246,7 +244,7 @@ final class ClusterReconcilerTest {
     @Test
     void sizeZeroWithoutVolumesIsRefused() {
         var cluster = new ClusterFixture(THREE).formed().known().edited("{'size':0,'version':'3.6.16'}");
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False SpecInvalid");
     }
 
@@ -256,7 +254,7 @@ final class ClusterReconcilerTest {
                 .formed()
                 .known()
                 .edited("{'size':3,'version':'3.6.16','legacy':{'TLS':{'static':{'operatorSecret':'s'}}}}");
-        assertThat(cluster.plan().steps()).isEmpty();
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False SpecInvalid");
         assertThat(cluster.plan().conditions().toString()).contains("spec.legacy contains TLS");
         cluster.edited("{'size':3,'version':'3.6.16','legacy':{'pod':{'busyboxImage':'busybox'}}}");
@@ -298,9 +296,9 @@ final class ClusterReconcilerTest {
                 .known()
                 .edited("{'size':0,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}");
         cluster.maps.get(0).getMetadata().putAnnotationsItem(BootstrapRecord.HIBERNATING, "true");
-        assertThat(cluster.plan().steps())
-                .filteredOn(Step.Apply.class::isInstance)
-                .extracting(step -> ((Step.Apply) step).object().getMetadata().getName())
+        assertThat(Planned.steps(cluster.plan()))
+                .filteredOn(Planned.Apply.class::isInstance)
+                .extracting(step -> ((Planned.Apply) step).object().getMetadata().getName())
                 .containsExactlyInAnyOrder("db", "db-client", "db");
     }
 

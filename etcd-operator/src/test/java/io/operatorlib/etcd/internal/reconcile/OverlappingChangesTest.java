@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateRunning;
@@ -13,7 +14,6 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.ExternalState;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Membership;
@@ -83,8 +83,8 @@ final class OverlappingChangesTest {
 
     /** The steps after the planned disruption budget has been stored. */
     private static List<String> stepsWithBudget(ClusterFixture cluster) {
-        for (var step : cluster.plan().steps()) {
-            if (step instanceof Step.Apply apply && apply.object() instanceof V1PodDisruptionBudget budget) {
+        for (var step : Planned.steps(cluster.plan())) {
+            if (step instanceof Planned.Apply apply && apply.object() instanceof V1PodDisruptionBudget budget) {
                 cluster.budgets.clear();
                 cluster.budgets.add(budget);
             }
@@ -146,10 +146,10 @@ final class OverlappingChangesTest {
         crash(cluster, "db-a");
         cluster.pods.remove("db-b");
         cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
-        assertThat(cluster.plan().steps())
-                .filteredOn(Step.Create.class::isInstance)
+        assertThat(Planned.steps(cluster.plan()))
+                .filteredOn(Planned.Create.class::isInstance)
                 .singleElement()
-                .satisfies(step -> assertThat(((V1Pod) ((Step.Create) step).object())
+                .satisfies(step -> assertThat(((V1Pod) ((Planned.Create) step).object())
                                 .getSpec()
                                 .getContainers()
                                 .get(0)
@@ -197,7 +197,7 @@ final class OverlappingChangesTest {
         crash(cluster, "db-a");
         cluster.edited("{'size':3,'version':'3.5.35'}")
                 .failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
-        assertThat(cluster.plan().steps()).anyMatch(step -> step.toString().contains("quay.io/coreos/etcd:v3.5.35"));
+        assertThat(Planned.steps(cluster.plan())).anyMatch(step -> step.toString().contains("quay.io/coreos/etcd:v3.5.35"));
     }
 
     @Test

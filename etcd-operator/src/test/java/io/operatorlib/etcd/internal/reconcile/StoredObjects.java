@@ -2,18 +2,17 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.operatorlib.etcd.Planned;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
@@ -125,9 +124,9 @@ final class StoredObjects {
         all.add(Codec.SHARED.encode(secret.apiVersion("v1").kind("Secret")).getAsJsonObject());
     }
 
-    void patch(Step.Patch step) {
+    void patch(Planned.Patch step) {
         JsonObject target = all.stream()
-                .filter(object -> Json.uid(object).equals(step.target().uid()))
+                .filter(object -> Json.uid(object).equals(step.uid()))
                 .findFirst()
                 .orElseThrow();
         Codec.SHARED
@@ -140,7 +139,7 @@ final class StoredObjects {
     <S, T> Observed.Builder<S, T> observe(Controller<S, T> controller, JsonObject object) {
         Resource<S, T> resource = Codec.SHARED.resource(controller.kind(), object);
         var seen =
-                Observed.of(controller.kind(), resource).defaults(Defaults.V0_6).now(now);
+                Observed.of(controller.kind(), resource).now(now);
         controller.owned().forEach(selection -> addOwned(seen, selection, Json.uid(object)));
         controller.watched().forEach(watched -> addWatched(seen, watched, resource));
         return seen;

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -9,7 +10,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
-import io.operatorlib.Step;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.etcd.JetcdEtcd;
 import io.operatorlib.etcd.internal.backup.Backups;
@@ -24,7 +24,7 @@ import io.operatorlib.etcd.internal.restore.Restoration;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.Restores;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
-import io.operatorlib.etcd.legacy.ClusterConversion;
+import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -227,13 +227,13 @@ final class StoredObjectsTest {
         assertThat(running).isNotEmpty();
         for (JsonObject cluster : running) {
             for (int round = 0; round < ROUNDS; round++) {
-                for (Step step : changes(clusters, stored.observeServing(clusters, cluster))) {
-                    if (step instanceof Step.Create create && create.object() instanceof V1Secret secret) {
+                for (Planned step : changes(clusters, stored.observeServing(clusters, cluster))) {
+                    if (step instanceof Planned.Create create && create.object() instanceof V1Secret secret) {
                         assertThat(secret.getMetadata().getName()).matches(".*-(tls-copies|ca-spare)");
                         stored.create(secret);
                         continue;
                     }
-                    assertThat(step).isInstanceOfSatisfying(Step.Patch.class, patch -> {
+                    assertThat(step).isInstanceOfSatisfying(Planned.Patch.class, patch -> {
                         assertThat(patch.patch().keySet()).isSubsetOf("metadata", "data");
                         stored.patch(patch);
                     });
@@ -260,11 +260,10 @@ final class StoredObjectsTest {
     }
 
     /** The steps of a plan without its applies, which every plan repeats. */
-    private static <S, T> List<Step> changes(Controller<S, T> controller, Observed<S, T> seen) {
-        return ClusterFixture.flatten(Objects.requireNonNull(controller.reconciler())
-                        .reconcile(seen)
-                        .steps())
-                .filter(step -> !(step instanceof Step.Apply))
+    private static <S, T> List<Planned> changes(Controller<S, T> controller, Observed<S, T> seen) {
+        return Planned.steps(Objects.requireNonNull(controller.reconciler())
+                        .reconcile(seen)).stream()
+                .filter(step -> !(step instanceof Planned.Apply))
                 .toList();
     }
 
@@ -335,7 +334,7 @@ final class StoredObjectsTest {
                 .map(RestoreRequest::restore)
                 .containsExactly("db-restore-20261230-021541");
         assertThat(changes(clusters, cluster))
-                .filteredOn(step -> !(step instanceof Step.Patch))
+                .filteredOn(step -> !(step instanceof Planned.Patch))
                 .singleElement()
                 .asString()
                 .containsIgnoringCase("promote");
@@ -352,15 +351,13 @@ final class StoredObjectsTest {
         var seen = stored.observe(backups, stored.ofKind("EtcdBackup").get(0));
         backups.observations().forEach(polled -> leavePending(seen, polled.type()));
 
-        var steps = ClusterFixture.flatten(Objects.requireNonNull(backups.reconciler())
-                        .reconcile(seen.build())
-                        .steps())
-                .toList();
+        var steps = Planned.steps(Objects.requireNonNull(backups.reconciler())
+                        .reconcile(seen.build()));
 
-        assertThat(steps).noneMatch(step -> step instanceof Step.Delete);
+        assertThat(steps).noneMatch(step -> step instanceof Planned.Delete);
         for (String kind : List.of("Deployment", "CronJob")) {
             JsonElement applied = steps.stream()
-                    .flatMap(step -> step instanceof Step.Apply apply ? Stream.of(apply.object()) : Stream.empty())
+                    .flatMap(step -> step instanceof Planned.Apply apply ? Stream.of(apply.object()) : Stream.empty())
                     .filter(object -> object.getClass().getSimpleName().equals("V1" + kind))
                     .map(Codec.SHARED::encode)
                     .findFirst()

@@ -2,21 +2,20 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.coreos.ManifestImport;
-import io.operatorlib.etcd.legacy.BackupConversion;
+import io.operatorlib.etcd.internal.coreos.conversion.BackupConversion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -96,7 +95,6 @@ final class RestoreReconcilerTest {
     private Observed<RestoreSpec, RestoreStatus> seen() {
         var meta = new Meta("ns", name, "uid", "1", 1, Map.of(), annotations, List.of(), List.of(), NOW, null);
         return Observed.of(RestoreSpec.KIND, new Resource<RestoreSpec, RestoreStatus>(meta, spec, status))
-                .defaults(Defaults.V0_6)
                 .owned(RestoreRequest.class, requests)
                 .watched(RestoredCluster.class, clusters)
                 .watched(Progress.class, progress)
@@ -118,7 +116,7 @@ final class RestoreReconcilerTest {
 
     @Test
     void theRequestNamesTheClusterByItsUid() {
-        var created = (V1ConfigMap) ((Step.Create) plan().steps().get(0)).object();
+        var created = (V1ConfigMap) ((Planned.Create) Planned.steps(plan()).get(0)).object();
         assertThat(created.getData())
                 .containsEntry("cluster-uid", "uid-of-cluster")
                 .containsEntry("restore-uid", "uid");
@@ -141,7 +139,7 @@ final class RestoreReconcilerTest {
     void theLongestNameGivesARequestThatKubernetesAccepts() {
         for (String end : List.of("a", ".a", "-a")) {
             name = "a".repeat(235) + end + "a".repeat(18 - end.length());
-            var created = (V1ConfigMap) ((Step.Create) plan().steps().get(0)).object();
+            var created = (V1ConfigMap) ((Planned.Create) Planned.steps(plan()).get(0)).object();
             assertThat(created.getMetadata().getName()).hasSizeLessThan(254).matches("[a-z0-9]+([-.][a-z0-9]+)*");
         }
     }
@@ -175,7 +173,7 @@ final class RestoreReconcilerTest {
         requests.add(request(null));
         clusters.set(0, cluster("another uid"));
         assertThat(ready()).startsWith("False ClusterReplaced");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
     }
 
     @Test
@@ -183,24 +181,24 @@ final class RestoreReconcilerTest {
         requests.add(request("monday.db, revision 7"));
         spec = parse(SPEC.replace("backups", "other"));
         assertThat(ready()).startsWith("True Restored").contains("monday.db, revision 7");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
         requests.clear();
         progress.add(new Progress("ns", "db", null, List.of("uid")));
         assertThat(ready()).as("a user deleted the request").startsWith("True Restored");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
     }
 
     @Test
     void aCorrectionRepeatsTheRestoreOnlyUntilTheClusterHasTheData() {
         requests.add(request(null));
         restoring(null);
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
         spec = parse(SPEC.replace("backups", "other"));
-        assertThat(plan().steps()).hasExactlyElementsOfTypes(Step.Delete.class, Step.Create.class);
+        assertThat(Planned.steps(plan())).hasExactlyElementsOfTypes(Planned.Delete.class, Planned.Create.class);
         progress.clear();
         restoring("monday.db");
         assertThat(ready()).startsWith("False MembersJoin");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
     }
 
     @Test
@@ -217,8 +215,8 @@ final class RestoreReconcilerTest {
     }
 
     private Map<String, String> requested() {
-        var steps = plan().steps();
-        return ((V1ConfigMap) ((Step.Create) steps.get(steps.size() - 1)).object()).getData();
+        var steps = Planned.steps(plan());
+        return ((V1ConfigMap) ((Planned.Create) steps.get(steps.size() - 1)).object()).getData();
     }
 
     @ParameterizedTest
@@ -241,12 +239,12 @@ final class RestoreReconcilerTest {
         var converted = JsonParser.parseString(BackupConversion.RESTORES.convert(old, "v1"));
         status = new Gson().fromJson(converted.getAsJsonObject().get("status"), RestoreStatus.class);
         assertThat(ready()).startsWith("True Restored");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
 
         status = null;
         annotations = Map.of("kubectl.kubernetes.io/last-applied-configuration", old);
         assertThat(ready()).as("it was exported and applied").startsWith("True Restored");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
 
         assertThat(ManifestImport.of(old).manifests()).isEmpty();
     }

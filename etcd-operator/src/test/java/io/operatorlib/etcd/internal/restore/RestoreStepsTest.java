@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateRunning;
 import io.kubernetes.client.openapi.models.V1ContainerStateTerminated;
@@ -11,7 +12,6 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodStatus;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
@@ -39,17 +39,17 @@ final class RestoreStepsTest {
         cluster.restored(spec);
     }
 
-    private List<Step> steps() {
-        return cluster.plan(Optional.of("operator:2")).steps().stream()
-                .filter(step -> !(step instanceof Step.Apply))
+    private List<Planned> steps() {
+        return Planned.steps(cluster.plan(Optional.of("operator:2"))).stream()
+                .filter(step -> !(step instanceof Planned.Apply))
                 .toList();
     }
 
     /** Carries out the first patch of the bootstrap record. */
     @SuppressWarnings("unchecked")
-    private void patched(Step step) {
+    private void patched(Planned step) {
         var metadata = (Map<String, Map<String, String>>)
-                Objects.requireNonNull(((Step.Patch) step).patch().get("metadata"));
+                Objects.requireNonNull(((Planned.Patch) step).patch().get("metadata"));
         cluster.maps.get(0).getMetadata().getAnnotations().putAll(metadata.get("annotations"));
     }
 
@@ -57,17 +57,17 @@ final class RestoreStepsTest {
     void theRestoreIsRecordedBeforeItsPodIsCreatedBesideTheOldMembers() {
         request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
         var first = steps();
-        assertThat(first).singleElement().isInstanceOf(Step.Patch.class);
+        assertThat(first).singleElement().isInstanceOf(Planned.Patch.class);
         patched(first.get(0));
         var created = steps();
-        assertThat(created).hasSize(2).allMatch(Step.Create.class::isInstance);
-        var pod = (V1Pod) ((Step.Create) created.get(1)).object();
+        assertThat(created).hasSize(2).allMatch(Planned.Create.class::isInstance);
+        var pod = (V1Pod) ((Planned.Create) created.get(1)).object();
         assertThat(pod.getMetadata().getLabels()).as("no Service selects it").doesNotContainKey(Labels.CLUSTER);
         assertThat(pod.getSpec().getInitContainers()).hasSize(3);
         cluster.pods.put(pod.getMetadata().getName(), ClusterFixture.observed(pod));
         assertThat(steps())
                 .as("the pod is no member")
-                .allMatch(Step.Create.class::isInstance)
+                .allMatch(Planned.Create.class::isInstance)
                 .hasSize(1);
         cluster.requests.clear();
         assertThat(steps().get(0).toString()).as("the restore is cancelled").contains(Restoration.ANNOTATION + "=null");
@@ -84,7 +84,7 @@ final class RestoreStepsTest {
         var done = new V1ContainerState()
                 .terminated(new V1ContainerStateTerminated().exitCode(0).message("{\"revision\":7}"));
         for (var step : steps()) {
-            if (step instanceof Step.Create create && create.object() instanceof V1Pod reader) {
+            if (step instanceof Planned.Create create && create.object() instanceof V1Pod reader) {
                 String name = reader.getMetadata()
                         .creationTimestamp(cluster.now.atOffset(ZoneOffset.UTC))
                         .getName();
@@ -154,18 +154,18 @@ final class RestoreStepsTest {
 
         for (String kept : List.of(now.plusSeconds(1).toString(), "for good")) {
             meta.putAnnotationsItem(key, kept);
-            assertThat(steps()).noneMatch(Step.Delete.class::isInstance);
+            assertThat(steps()).noneMatch(Planned.Delete.class::isInstance);
         }
 
         meta.putAnnotationsItem(key, now.toString());
         assertThat(steps())
-                .filteredOn(Step.Delete.class::isInstance)
+                .filteredOn(Planned.Delete.class::isInstance)
                 .singleElement()
                 .asString()
                 .contains("db-old");
 
         cluster.edited(SPEC.replace("'1Gi'", "'1Gi','retention':'Retain'"));
-        assertThat(steps()).as("a later Retain keeps it").noneMatch(Step.Delete.class::isInstance);
+        assertThat(steps()).as("a later Retain keeps it").noneMatch(Planned.Delete.class::isInstance);
     }
 
     @Test
@@ -175,7 +175,7 @@ final class RestoreStepsTest {
         request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
         patched(steps().get(0));
 
-        var pod = (V1Pod) ((Step.Create) steps().get(1)).object();
+        var pod = (V1Pod) ((Planned.Create) steps().get(1)).object();
 
         assertThat(pod.getSpec().getInitContainers().get(2).getArgs())
                 .containsSequence("--revision", "" + (ahead + 1_000_000_000));
@@ -214,7 +214,7 @@ final class RestoreStepsTest {
         cluster.edited(SPEC.replace("'size':3", "'size':3,'userSecret':'etcd-root'"));
         request("{'cluster':'db','member':'db-a'}");
         patched(steps().get(0));
-        var pod = (V1Pod) ((Step.Create) steps().get(1)).object();
+        var pod = (V1Pod) ((Planned.Create) steps().get(1)).object();
         assertThat(pod.getSpec().getInitContainers().get(0).getEnv())
                 .filteredOn(variable -> variable.getValueFrom() != null)
                 .map(variable -> variable.getName() + " "
@@ -263,7 +263,7 @@ final class RestoreStepsTest {
     private V1Pod beginWith(V1ContainerStatus fetch) {
         request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
         patched(steps().get(0));
-        var pod = ClusterFixture.observed((V1Pod) ((Step.Create) steps().get(1)).object());
+        var pod = ClusterFixture.observed((V1Pod) ((Planned.Create) steps().get(1)).object());
         cluster.pods.put(pod.getMetadata().getName(), pod);
         return pod.status(new V1PodStatus().addInitContainerStatusesItem(fetch.name(InitialData.FETCH)));
     }

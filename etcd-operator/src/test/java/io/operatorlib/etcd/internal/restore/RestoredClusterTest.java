@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerState;
@@ -11,7 +12,6 @@ import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
@@ -39,9 +39,9 @@ final class RestoredClusterTest {
     }
 
     private <T> List<T> created(Class<T> type) {
-        return plan().steps().stream()
-                .filter(Step.Create.class::isInstance)
-                .map(step -> ((Step.Create) step).object())
+        return Planned.steps(plan()).stream()
+                .filter(Planned.Create.class::isInstance)
+                .map(step -> ((Planned.Create) step).object())
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();
@@ -156,7 +156,7 @@ final class RestoredClusterTest {
                                 .waiting(new V1ContainerStateWaiting().reason("PodInitializing")))));
         assertThat(message("Ready")).contains("fetch-snapshot: there is no snapshot", "correct the spec");
         cluster.edited(SPEC.replace("backups/etcd", "backups/other"));
-        assertThat(plan().steps()).anyMatch(step -> step.toString().contains(BootstrapRecord.WIPING));
+        assertThat(Planned.steps(plan())).anyMatch(step -> step.toString().contains(BootstrapRecord.WIPING));
     }
 
     @Test
@@ -179,14 +179,14 @@ final class RestoredClusterTest {
     void changesOfTheSourceHaveNoEffectOnceMembersHaveRun() {
         started();
         cluster.edited("{'size':3,'version':'3.6.16'}");
-        assertThat(plan().steps()).noneMatch(step -> step.toString().contains(BootstrapRecord.WIPING));
+        assertThat(Planned.steps(plan())).noneMatch(step -> step.toString().contains(BootstrapRecord.WIPING));
     }
 
     @Test
     void whatCannotBeRestoredIsRefusedBeforeAnythingIsCreated() {
         cluster.edited(SPEC.replace("3.6.16", "3.4.30"));
         assertThat(message("SpecAccepted")).contains("cannot restore snapshots: choose 3.5.10 or later");
-        assertThat(plan().steps()).isEmpty();
+        assertThat(Planned.steps(plan())).isEmpty();
         cluster.edited(SPEC.replace("'S3'", "'S3','proxy':'socks://a'"));
         assertThat(message("SpecAccepted")).contains("spec.restoreFrom.store.proxy is no URL");
     }

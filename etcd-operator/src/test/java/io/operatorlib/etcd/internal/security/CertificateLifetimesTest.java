@@ -3,8 +3,8 @@ package io.operatorlib.etcd.internal.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
@@ -132,7 +132,7 @@ final class CertificateLifetimesTest {
 
         /** Returns false if the operator has crashed before its last write. */
         private boolean reconcile(boolean mayCrash) {
-            var steps = new CertificateIssuer(cluster.view()).plan().steps();
+            var steps = Planned.steps(new CertificateIssuer(cluster.view()).plan());
             int written = mayCrash && random.nextInt(3) == 0 ? random.nextInt(steps.size() + 1) : steps.size();
             steps.subList(0, written).forEach(this::write);
             cluster.secrets.clear();
@@ -140,13 +140,13 @@ final class CertificateLifetimesTest {
             return written == steps.size();
         }
 
-        private void write(Step step) {
-            if (step instanceof Step.Create create && create.object() instanceof V1Secret secret) {
+        private void write(Planned step) {
+            if (step instanceof Planned.Create create && create.object() instanceof V1Secret secret) {
                 secrets.put(secret.getMetadata().uid("uid").getName(), secret);
                 return;
             }
-            var patch = (Step.Patch) step;
-            var secret = Objects.requireNonNull(secrets.get(patch.target().key().name()));
+            var patch = (Planned.Patch) step;
+            var secret = Objects.requireNonNull(secrets.get(patch.name()));
             ((Map<?, ?>) Objects.requireNonNull(patch.patch().get("data")))
                     .forEach((file, text) -> secret.putDataItem(
                             (String) file, Base64.getDecoder().decode((String) text)));

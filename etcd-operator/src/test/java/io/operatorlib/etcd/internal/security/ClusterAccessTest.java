@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.Meta;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.naming.CertificateNames;
@@ -159,14 +160,14 @@ final class ClusterAccessTest {
     @Test
     void emptyValuesMeanNotSet() {
         var cluster = new IssuedCluster(tls("")).cluster;
-        var steps = cluster.plan().steps();
+        var steps = Planned.steps(cluster.plan());
         for (String secrets : List.of("{}", "{'server':'','peer':'','client':''}")) {
             cluster.edited(IssuedCluster.spec(
                     tls(",'extraNames':[],'clusterDomain':'','peers':'','requireClientCertificate':true,'secrets':"
                                     + secrets)
                             + ",'clientService':{'type':'','labels':{},'nodePort':0,'loadBalancerSourceRanges':[]}"));
 
-            assertThat(cluster.plan().steps()).isEqualTo(steps);
+            assertThat(Planned.steps(cluster.plan())).isEqualTo(steps);
             assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
         }
     }
@@ -175,7 +176,7 @@ final class ClusterAccessTest {
     void aServiceThatTheApiServerRefusesDelaysNoRepair() {
         var cluster = new IssuedCluster(tls("") + ",'clientService':{'type':'LoadBalancer'}").cluster;
         cluster.pods.remove("db-a");
-        var steps = cluster.known().plan().steps();
+        var steps = Planned.steps(cluster.known().plan());
 
         assertThat(cluster.steps()).contains("create Pod");
         assertThat(steps.get(steps.size() - 1).toString()).contains("db-client", "LoadBalancer");

@@ -2,9 +2,9 @@ package io.operatorlib.etcd.internal.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
@@ -21,7 +21,7 @@ final class ClusterCertificatesTest {
 
     /** A cluster of three members that have their certificates. */
     private static ClusterFixture running() {
-        var secrets = created(new ClusterFixture(TLS).plan().steps());
+        var secrets = created(Planned.steps(new ClusterFixture(TLS).plan()));
         var authority = secrets.stream()
                 .filter(secret -> secret.name().equals("db-ca"))
                 .findFirst()
@@ -29,21 +29,21 @@ final class ClusterCertificatesTest {
         var cluster = new ClusterFixture(TLS, ClusterTls.identify(authority.authorities()));
         cluster.secrets.addAll(secrets);
         cluster.formed().known();
-        cluster.secrets.addAll(created(cluster.plan().steps()));
+        cluster.secrets.addAll(created(Planned.steps(cluster.plan())));
         assertThat(cluster.secrets).hasSize(6);
         assertThat(cluster.steps()).isEmpty();
         return cluster;
     }
 
-    private static List<IssuedSecret> created(List<Step> steps) {
+    private static List<IssuedSecret> created(List<Planned> steps) {
         return steps.stream()
-                .filter(step -> step instanceof Step.Create create && create.object() instanceof V1Secret)
-                .map(step -> IssuedSecret.of((V1Secret) ((Step.Create) step).object()))
+                .filter(step -> step instanceof Planned.Create create && create.object() instanceof V1Secret)
+                .map(step -> IssuedSecret.of((V1Secret) ((Planned.Create) step).object()))
                 .toList();
     }
 
-    private static List<Step> steps(ClusterFixture cluster) {
-        return cluster.plan(Optional.of("operator:2")).steps();
+    private static List<Planned> steps(ClusterFixture cluster) {
+        return Planned.steps(cluster.plan(Optional.of("operator:2")));
     }
 
     @Test
@@ -51,8 +51,8 @@ final class ClusterCertificatesTest {
     void aMemberThatRestoresDataKeepsItsCertificate() {
         var cluster = running();
         cluster.restored("{'cluster':'db','member':'db-a'}");
-        var begun = (Step.Patch) steps(cluster).stream()
-                .filter(Step.Patch.class::isInstance)
+        var begun = (Planned.Patch) steps(cluster).stream()
+                .filter(Planned.Patch.class::isInstance)
                 .findFirst()
                 .orElseThrow();
         var metadata = (Map<String, Map<String, String>>)
@@ -62,11 +62,11 @@ final class ClusterCertificatesTest {
         cluster.secrets.addAll(created(creation));
         assertThat(cluster.secrets).hasSize(7);
         creation.stream()
-                .filter(step -> step instanceof Step.Create create && create.object() instanceof V1Pod)
-                .map(step -> (V1Pod) ((Step.Create) step).object())
+                .filter(step -> step instanceof Planned.Create create && create.object() instanceof V1Pod)
+                .map(step -> (V1Pod) ((Planned.Create) step).object())
                 .forEach(pod -> cluster.pods.put(pod.getMetadata().getName(), ClusterFixture.observed(pod)));
         assertThat(cluster.pods).hasSize(4);
-        assertThat(steps(cluster)).noneMatch(Step.Delete.class::isInstance);
+        assertThat(steps(cluster)).noneMatch(Planned.Delete.class::isInstance);
     }
 
     /** Without its key, no certificate can be issued that the members trust. */
@@ -84,7 +84,7 @@ final class ClusterCertificatesTest {
     @Test
     void membersWithoutVolumesAreNotReplacedWhenTheirAuthorityWasDeleted() {
         String spec = TLS.replace(",'storage':{'persistent':{'size':'1Gi'}}", "");
-        var secrets = created(new ClusterFixture(spec).plan().steps());
+        var secrets = created(Planned.steps(new ClusterFixture(spec).plan()));
         var cluster = new ClusterFixture(spec, Optional.of("former")).formed().known();
         cluster.secrets.addAll(secrets);
         cluster.secrets.removeIf(secret -> secret.name().startsWith("db-ca"));

@@ -3,10 +3,10 @@ package io.operatorlib.etcd.internal.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ExternalState;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.MemberSecrets;
@@ -62,8 +62,8 @@ final class ClusterSecretsTest {
                 ExternalState.known(MemberSecrets.read(cluster.seen(), name -> Optional.ofNullable(secrets.get(name))));
         // and has copied them
         var issuer = new CertificateIssuer(cluster.view());
-        for (var step : issuer.plan().and(issuer.planReserves()).steps()) {
-            if (step instanceof Step.Create create && create.object() instanceof V1Secret secret) {
+        for (var step : Planned.steps(issuer.plan().and(issuer.planReserves()))) {
+            if (step instanceof Planned.Create create && create.object() instanceof V1Secret secret) {
                 secret.getMetadata().uid("uid");
                 cluster.secrets.add(IssuedSecret.of(secret));
             }
@@ -155,8 +155,8 @@ final class ClusterSecretsTest {
         var cluster = new ClusterFixture(TLS, Optional.of("the-trust")).formed().known();
         cluster.named = ExternalState.pending("not read yet");
         cluster.edited(TLS.replace("'size':3", "'size':5"));
-        assertThat(cluster.plan().steps())
-                .filteredOn(step -> step instanceof Step.Create create && create.object() instanceof V1Pod)
+        assertThat(Planned.steps(cluster.plan()))
+                .filteredOn(step -> step instanceof Planned.Create create && create.object() instanceof V1Pod)
                 .singleElement()
                 .asString()
                 .contains("the-trust");

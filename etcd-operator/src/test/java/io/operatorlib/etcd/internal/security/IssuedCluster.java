@@ -1,8 +1,8 @@
 package io.operatorlib.etcd.internal.security;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
@@ -58,11 +58,11 @@ final class IssuedCluster {
     }
 
     private void store(Plan<ClusterStatus> plan) {
-        for (Step step : plan.steps()) {
-            if (step instanceof Step.Create create && create.object() instanceof V1Secret secret) {
+        for (Planned step : Planned.steps(plan)) {
+            if (step instanceof Planned.Create create && create.object() instanceof V1Secret secret) {
                 secrets.put(secret.getMetadata().uid("uid").getName(), secret);
-            } else if (step instanceof Step.Patch patch && patch.patch().get("data") instanceof Map<?, ?> data) {
-                data.forEach((file, text) -> secret(patch.target().key().name())
+            } else if (step instanceof Planned.Patch patch && patch.patch().get("data") instanceof Map<?, ?> data) {
+                data.forEach((file, text) -> secret(patch.name())
                         .putDataItem((String) file, Base64.getDecoder().decode((String) text)));
             }
         }

@@ -375,7 +375,7 @@ final class RestoredSnapshotIT {
 
     @Test
     void theCommandOfTheManualCopiesKeysWithLongRevisionsToAClusterWithShortOnes() throws Exception {
-        String line = Files.readAllLines(Checkout.file("docs/etcd-operator/earlier-releases.md")).stream()
+        String line = Files.readAllLines(Checkout.file("docs/project/stored-formats.md")).stream()
                 .filter(any -> any.startsWith("$ etcdctl") && any.contains("make-mirror"))
                 .findFirst()
                 .orElseThrow();

@@ -2,17 +2,16 @@ package io.operatorlib.etcd.internal.takeback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimStatus;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
@@ -77,8 +76,7 @@ class TakeBackTest {
     private Optional<Contribution> next() {
         var created = ClusterFixture.NOW.minus(age);
         var meta = new Meta(namespace, name, uid, "1", 1, Map.of(), annotations, List.of(), List.of(), created, null);
-        var seen = TakeBack.observed(new Resource<>(meta, left.seen().spec(), null))
-                .defaults(Defaults.V0_6)
+        var seen = FirstCluster.observe(new Resource<>(meta, left.seen().spec(), null))
                 .owned(PodView.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
                 .owned(IssuedSecret.class, List.of())
@@ -96,17 +94,17 @@ class TakeBackTest {
     }
 
     private List<String> steps() {
-        return next().orElseThrow().upkeep().steps().stream()
-                .map(step -> step instanceof Step.Patch patch
-                        ? patch.target().key().name()
-                        : "delete " + ((Step.Delete) step).target().key().name())
+        return Planned.steps(next().orElseThrow().upkeep()).stream()
+                .map(step -> step instanceof Planned.Patch patch
+                        ? patch.name()
+                        : "delete " + ((Planned.Delete) step).name())
                 .toList();
     }
 
     private String question() {
         var next = next().orElseThrow();
         assertThat(next.waits().get(0).reason()).isEqualTo(Reason.EARLIER_DATA);
-        assertThat(next.upkeep().steps()).isEmpty();
+        assertThat(Planned.steps(next.upkeep())).isEmpty();
         assertThat(next.waits().get(0).message())
                 .contains("annotate etcdcluster db --overwrite " + Choices.START_ANEW + "=uid-2");
         return next.waits().get(0).message();
@@ -124,7 +122,7 @@ class TakeBackTest {
     @Test
     void theRecordIsAdoptedFirstAndEachObjectInTheVersionThatWasChecked() {
         assertThat(steps()).isEqualTo(ALL);
-        assertThat(next().orElseThrow().upkeep().steps())
+        assertThat(Planned.steps(next().orElseThrow().upkeep()))
                 .allSatisfy(step -> assertThat(step.toString()).contains("resourceVersion=1", "uid-2"));
     }
 
@@ -160,7 +158,7 @@ class TakeBackTest {
         claim("db-a")
                 .addOwnerReferencesItem(
                         owner("example.com/v1", "Inventory", "all").controller(null));
-        assertThat(next().orElseThrow().upkeep().steps().get(1).toString()).contains("Inventory", "uid-2");
+        assertThat(Planned.steps(next().orElseThrow().upkeep()).get(1).toString()).contains("Inventory", "uid-2");
     }
 
     @Test
@@ -283,7 +281,7 @@ class TakeBackTest {
         left.pods.values().forEach(pod -> pod.getMetadata().uid("copy"));
         assertThat(question()).contains("empty copies");
         annotations.put(Choices.TAKE_BACK, id());
-        assertThat(next().orElseThrow().upkeep().steps().get(0).toString()).contains("\"db-a\":\"copy\"");
+        assertThat(Planned.steps(next().orElseThrow().upkeep()).get(0).toString()).contains("\"db-a\":\"copy\"");
     }
 
     @Test

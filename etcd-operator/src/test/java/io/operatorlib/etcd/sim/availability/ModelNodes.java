@@ -2,7 +2,6 @@ package io.operatorlib.etcd.sim.availability;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.operator.Controllers;
@@ -47,7 +46,6 @@ final class ModelNodes {
                         TestCluster.shippedRole(),
                         TestCluster.NODE.binds(false),
                         etcd -> Operator.named("etcd-operator")
-                                .defaults(Defaults.V0_6)
                                 .crd(CustomResources.CLUSTERS_TODAY)
                                 .controller(Controllers.clusters(etcd, OperatorImage.of(Map.of()), readsNodes))
                                 .options(Controllers.CLUSTER_OPTIONS))

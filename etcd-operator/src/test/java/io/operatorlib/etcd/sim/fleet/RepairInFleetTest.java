@@ -2,7 +2,6 @@ package io.operatorlib.etcd.sim.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.etcd.EtcdOperator;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.ModelContainerRuntime;
@@ -75,7 +74,6 @@ class RepairInFleetTest {
         cluster.operator(ports -> {
             var unused = EtcdOperator.ofClusters(
                             others.clientBeside(new ModelEtcdClient(model, ports), ports.scheduler()))
-                    .defaults(Defaults.V0_6)
                     .start(ports.environment());
         });
         pass(5);

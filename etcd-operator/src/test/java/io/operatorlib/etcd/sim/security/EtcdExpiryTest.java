@@ -3,6 +3,7 @@ package io.operatorlib.etcd.sim.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.etcd.internal.takeback.FirstCluster;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -10,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -30,7 +30,6 @@ import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
-import io.operatorlib.etcd.internal.takeback.TakeBack;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
@@ -120,7 +119,6 @@ class EtcdExpiryTest {
                             sim,
                             role,
                             etcd -> Operator.named("etcd-operator")
-                                    .defaults(Defaults.V0_6)
                                     .crd(CustomResources.CLUSTERS_TODAY)
                                     .controller(Controllers.clusters(etcd).reconcile(this::plan))
                                     .options(ControllerOptions.of(ClusterSpec.KIND)
@@ -229,8 +227,7 @@ class EtcdExpiryTest {
 
         /** The operator's own reconciler, on the fast calendar. */
         private Plan<ClusterStatus> plan(Observed<ClusterSpec, ClusterStatus> seen) {
-            var plan = ClusterReconciler.plan(TakeBack.observed(seen.resource())
-                    .defaults(Defaults.V0_6)
+            var plan = ClusterReconciler.plan(FirstCluster.observe(seen.resource())
                     .owned(
                             PodView.class,
                             seen.owned(PodView.class).stream()
@@ -253,10 +250,7 @@ class EtcdExpiryTest {
                     .nonce(seen.nonce())
                     .now(today())
                     .build());
-            var requeue =
-                    plan.requeueAfter().map(time -> Collections.max(List.of(time.dividedBy(PACE), SHORTEST_REQUEUE)));
-            return new Plan<>(
-                    plan.status(), plan.steps(), plan.conditions(), plan.events(), plan.finalizers(), requeue);
+            return plan.requeueAfter().map(time -> plan.requeueAfter(Collections.max(List.of(time.dividedBy(PACE), SHORTEST_REQUEUE)))).orElse(plan);
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.etcd.Credentials;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdOperator;
@@ -44,7 +43,7 @@ final class Handshakes {
         cluster = TestCluster.of(
                         sim,
                         TestCluster.shippedRole(),
-                        etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)).defaults(Defaults.V0_6))
+                        etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)))
                 .withBudgets();
         cluster.kubernetes()
                 .server()

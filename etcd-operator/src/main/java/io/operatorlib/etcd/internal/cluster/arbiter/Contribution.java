@@ -101,9 +101,14 @@ public record Contribution(
 
     /** Its conditions and warnings, for a cluster that must not be changed. */
     public Contribution withoutSteps() {
-        var warnings = upkeep.events().stream().filter(Plan.Note::warning).toList();
-        return of(new Plan<ClusterStatus>(
-                null, List.of(), upkeep.conditions(), warnings, List.of(), upkeep.requeueAfter()));
+        var reports = Plan.<ClusterStatus>withoutStatus();
+        for (var condition : upkeep.conditions()) {
+            reports = reports.condition(condition);
+        }
+        for (var event : upkeep.events()) {
+            reports = event.warning() ? reports.warningEvent(event.reason(), event.message()) : reports;
+        }
+        return of(upkeep.requeueAfter().map(reports::requeueAfter).orElse(reports));
     }
 
     private static <T> List<T> join(List<T> first, List<T> second) {

@@ -99,22 +99,6 @@ public record ClusterOptions(
         flags = set.isEmpty() ? null : Collections.unmodifiableMap(set);
     }
 
-    public static @Nullable ClusterOptions of(@Nullable EtcdOptions options) {
-        return options == null
-                ? null
-                : new ClusterOptions(
-                        quantity(options.quotaBackendBytes()),
-                        quantity(options.maxRequestBytes()),
-                        options.maxTxnOps(),
-                        options.snapshotCount(),
-                        options.heartbeatIntervalMillis(),
-                        options.electionTimeoutMillis(),
-                        options.autoCompactionMode(),
-                        options.autoCompactionRetention(),
-                        null,
-                        null);
-    }
-
     /** The options with numbers of bytes, as etcd's flags have them. */
     public EtcdOptions plain() {
         return new EtcdOptions(
@@ -126,10 +110,6 @@ public record ClusterOptions(
                 electionTimeoutMillis,
                 autoCompactionMode,
                 autoCompactionRetention);
-    }
-
-    private static @Nullable Quantity quantity(@Nullable Long bytes) {
-        return bytes == null ? null : Quantity.fromString(bytes.toString());
     }
 
     private static @Nullable Long bytes(@Nullable Quantity quantity) {

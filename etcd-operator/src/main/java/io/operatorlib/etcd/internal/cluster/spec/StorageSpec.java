@@ -9,7 +9,7 @@ import io.operatorlib.etcd.Storage.Retention;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** All fields of {@code spec.storage}. {@link Storage} has those from which a member is made: a public record cannot get more. */
+/** All fields of {@code spec.storage}. {@link Storage} has those that the template of a member records. */
 @Rule(value = "!(has(self.emptyDir) && has(self.persistent))", message = "set emptyDir or persistent, not both")
 public record StorageSpec(
         @Description("Stores the data in an emptyDir volume. A member that loses its pod loses its data and is"
@@ -52,18 +52,6 @@ public record StorageSpec(
                             + " Kubernetes' volume controllers are reserved.")
             @Nullable
             Map<String, String> annotations) {}
-
-    public static @Nullable StorageSpec of(@Nullable Storage storage) {
-        if (storage == null) {
-            return null;
-        }
-        var volumes = storage.persistent();
-        return new StorageSpec(
-                storage.emptyDir(),
-                volumes == null
-                        ? null
-                        : new Persistent(volumes.size(), volumes.storageClassName(), volumes.retention(), null, null));
-    }
 
     Storage withoutMetadata() {
         return new Storage(

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.coreos.conversion;
 
+import java.util.Optional;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,11 @@ public final class JsonTree {
             here = object(here, path[i]);
         }
         return here.get(path[path.length - 1]);
+    }
+
+    /** The string at a path; empty if there is none. */
+    public static Optional<String> text(Map<String, Object> in, String... path) {
+        return at(in, path) instanceof String text ? Optional.of(text) : Optional.empty();
     }
 
     /** Removes a field and passes its value on, if it has the given type and is not empty. */

@@ -1,4 +1,4 @@
-/** Schemas and helpers for the conversion of resources of the CoreOS etcd operator. */
+/** The conversion between {@code v1} and the {@code v1beta2} of the archived CoreOS etcd operator. */
 @NullMarked
 package io.operatorlib.etcd.internal.coreos.conversion;
 

@@ -1,9 +1,10 @@
 package io.operatorlib.etcd.internal.snapshot.encoding;
 
+import org.yaml.snakeyaml.reader.UnicodeReader;
+import java.io.ByteArrayInputStream;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,9 +69,18 @@ final class KeyFiles {
             if (bytes.length > MOST_BYTES) {
                 throw refuse(file + " is too large for a file of keys");
             }
-            // Windows PowerShell redirects into UTF-16 with a byte order mark
-            boolean wide = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-            return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+            return new String(bytes, findEncoding(bytes));
+        }
+    }
+
+    /**
+     * The encoding that the byte order mark names, because Windows PowerShell redirects into UTF-16. The reader's own text is not used,
+     * because it refuses a comment that an editor has saved in a code page such as Latin-1.
+     */
+    private static String findEncoding(byte[] bytes) throws IOException {
+        try (var reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
+            reader.read(new char[0]); // reads only the mark
+            return reader.getEncoding();
         }
     }
 

@@ -7,7 +7,6 @@ import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -16,7 +15,6 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import testsupport.Programs;
@@ -29,10 +27,7 @@ final class ClientServiceOnRealServerIT {
 
     private static V1Service applied(KubeClient client, String settings) {
         var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','clientService':" + settings + "}");
-        var service = cluster.formed().known().plan().steps().stream()
-                .flatMap(step -> step instanceof Step.Apply apply && apply.object() instanceof V1Service each
-                        ? Stream.of(each)
-                        : Stream.empty())
+        var service = cluster.formed().known().plan().applied(V1Service.class).stream()
                 .filter(each -> KEY.name().equals(each.getMetadata().getName()))
                 .findFirst()
                 .orElseThrow();

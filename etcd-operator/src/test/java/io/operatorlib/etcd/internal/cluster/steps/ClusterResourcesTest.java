@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.cluster.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import org.junit.jupiter.api.Test;
@@ -32,10 +31,7 @@ final class ClusterResourcesTest {
 
     @Test
     void i10TheDisruptionBudgetKeepsAQuorum() {
-        assertThat(ClusterResources.plan(cluster.seen(), 5).steps())
-                .filteredOn(step -> step instanceof Step.Apply apply
-                        && apply.object() instanceof V1PodDisruptionBudget budget
-                        && budget.getSpec().getMinAvailable().getIntValue() == 3)
+        assertThat(ClusterResources.plan(cluster.seen(), 5).applied(V1PodDisruptionBudget.class)).filteredOn(budget -> budget.getSpec().getMinAvailable().getIntValue() == 3)
                 .hasSize(1);
     }
 }

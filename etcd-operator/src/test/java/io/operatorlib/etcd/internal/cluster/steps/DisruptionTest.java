@@ -3,9 +3,9 @@ package io.operatorlib.etcd.internal.cluster.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
@@ -30,9 +30,8 @@ final class DisruptionTest {
             new ClusterFixture("{'size':3,'version':'3.6.16'}").formed().known();
     private final V1Pod pod = Objects.requireNonNull(cluster.pods.get("db-a"));
 
-    private List<Step> deleteIdle(V1Pod any) {
-        return Disruption.deleteIdlePod(Plan.withoutStatus(), cluster.view(), PodView.of(any))
-                .steps();
+    private List<Planned> deleteIdle(V1Pod any) {
+        return Planned.steps(Disruption.deleteIdlePod(Plan.withoutStatus(), cluster.view(), PodView.of(any)));
     }
 
     private void assertRefused() {
@@ -45,12 +44,11 @@ final class DisruptionTest {
         pod.getStatus().getConditions().get(0).setStatus("False");
     }
 
-    private List<Step> propose(Impact impact, Contribution other) {
+    private List<Planned> propose(Impact impact, Contribution other) {
         var all = List.of(other.with(Proposal.of(Arbiter.Priority.REPAIR, impact, Plan.withoutStatus())
                 .withDeletedPods(PodView.of(pod))));
-        return new Disruption(cluster.view(), all, new Arbiter(all, cluster.now))
-                .plan()
-                .steps();
+        return Planned.steps(new Disruption(cluster.view(), all, new Arbiter(all, cluster.now))
+                .plan());
     }
 
     @Test
@@ -70,7 +68,7 @@ final class DisruptionTest {
         }
         assertRefused();
         failProbe();
-        assertThat(deleteIdle(pod)).singleElement().isInstanceOf(Step.Delete.class);
+        assertThat(deleteIdle(pod)).singleElement().isInstanceOf(Planned.Delete.class);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.snapshot.encoding;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -172,6 +173,11 @@ final class EncodingTest {
             assertThat(readKeys((windows + other.text()).getBytes(charset)))
                     .containsExactlyInAnyOrder(key.publicKey(), other.publicKey());
         }
+    }
+
+    @Test
+    void aCommentInACodePageDoesNotKeepAKeyFileFromOpening() throws IOException {
+        assertThat(readKeys(("# Schl\u00fcssel\n" + key.text()).getBytes(ISO_8859_1))).containsExactly(key.publicKey());
     }
 
     @Test

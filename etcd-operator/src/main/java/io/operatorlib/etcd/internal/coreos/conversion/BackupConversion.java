@@ -1,13 +1,12 @@
-package io.operatorlib.etcd.legacy;
+package io.operatorlib.etcd.internal.coreos.conversion;
 
+import io.operatorlib.etcd.internal.restore.RestoreStatus;
+import io.operatorlib.etcd.internal.restore.RestoreSpec;
+import io.operatorlib.etcd.internal.backup.BackupStatus;
+import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.Kind;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.backup.EtcdBackupSpec;
-import io.operatorlib.etcd.backup.EtcdRestoreSpec;
-import io.operatorlib.etcd.backup.Unserved;
-import io.operatorlib.etcd.internal.coreos.conversion.BackupV1Beta2;
-import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +31,11 @@ public final class BackupConversion {
             BackupV1Beta2.RestoreStatus.class);
 
     /** The conversion of backups. */
-    @SuppressWarnings("deprecation") // the type of this constant is public API
-    public static final Conversion<EtcdBackupSpec, Unserved.Status> BACKUPS = Conversion.hub(Unserved.BACKUP)
+    public static final Conversion<BackupSpec, BackupStatus> BACKUPS = Conversion.hub(BackupSpec.KIND)
             .untypedSpoke(BACKUP_V1BETA2, BackupConversion::backupToHub, BackupConversion::backupFromHub);
 
     /** The conversion of restores. */
-    @SuppressWarnings("deprecation") // the type of this constant is public API
-    public static final Conversion<EtcdRestoreSpec, Unserved.Status> RESTORES = Conversion.hub(Unserved.RESTORE)
+    public static final Conversion<RestoreSpec, RestoreStatus> RESTORES = Conversion.hub(RestoreSpec.KIND)
             .untypedSpoke(RESTORE_V1BETA2, BackupConversion::restoreToHub, BackupConversion::restoreFromHub);
 
     /** The field of an object store in {@code v1beta2}, and the field of its Secret there. */

@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.legacy;
+package io.operatorlib.etcd.internal.coreos.conversion;
 
 import com.google.gson.annotations.SerializedName;
 import io.kubernetes.client.openapi.models.V1Affinity;

@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.legacy;
+package io.operatorlib.etcd.internal.coreos.conversion;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;

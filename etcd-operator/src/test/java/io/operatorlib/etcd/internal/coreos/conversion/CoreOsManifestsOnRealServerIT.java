@@ -1,4 +1,4 @@
-package io.operatorlib.etcd.legacy;
+package io.operatorlib.etcd.internal.coreos.conversion;
 
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.nio.file.Path;

@@ -1,12 +1,10 @@
-package io.operatorlib.etcd.legacy;
+package io.operatorlib.etcd.internal.coreos.conversion;
 
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.Kind;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.etcd.EtcdCluster;
-import io.operatorlib.etcd.EtcdClusterSpec;
-import io.operatorlib.etcd.EtcdClusterStatus;
-import io.operatorlib.etcd.internal.coreos.conversion.EnvOptions;
-import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +23,7 @@ public final class ClusterConversion {
             Kind.of(EtcdCluster.GROUP, "v1beta2", "EtcdCluster", V1Beta2Spec.class, V1Beta2Status.class);
 
     /** The conversion. */
-    @SuppressWarnings("deprecation") // the type of this constant is public API
-    public static final Conversion<EtcdClusterSpec, EtcdClusterStatus> CONVERSION = Conversion.hub(EtcdCluster.KIND)
+    public static final Conversion<ClusterSpec, ClusterStatus> CONVERSION = Conversion.hub(ClusterSpec.KIND)
             .untypedSpoke(V1BETA2, ClusterConversion::toHub, ClusterConversion::fromHub)
             .keepUnconvertible(EtcdCluster.GROUP + "/conversion-data");
 

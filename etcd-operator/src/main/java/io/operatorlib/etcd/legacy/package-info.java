@@ -1,5 +1,0 @@
-/** The conversion between {@code v1} and the {@code v1beta2} of the archived CoreOS etcd operator. */
-@NullMarked
-package io.operatorlib.etcd.legacy;
-
-import org.jspecify.annotations.NullMarked;

@@ -11,7 +11,7 @@ import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets.Effect;
-import io.operatorlib.etcd.internal.cluster.secrets.PeerPort;
+import io.operatorlib.etcd.internal.cluster.earlier.PeerPort;
 import io.operatorlib.etcd.internal.cluster.secrets.TlsCopies;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;

@@ -64,6 +64,9 @@ final class StoredObjectsTest {
     private static final String RESTORED_WITHOUT_PODS = "0.5.0/restored.yaml.gz";
     private static final String MIGRATED_WITHOUT_PODS = "0.5.0/migrated.yaml.gz";
 
+    private static final String RESTORED_BY_0_6 = "0.6.0/restored.yaml.gz";
+    private static final String CLAIM_DELETED = "0.6.0/claim-deleted.yaml.gz";
+
     private final JetcdEtcd unusedEtcd = new JetcdEtcd();
     private final Controller<ClusterSpec, ClusterStatus> clusters = Controllers.clusters(unusedEtcd, IMAGE);
 
@@ -75,7 +78,7 @@ final class StoredObjectsTest {
     static List<String> files() throws IOException {
         try (var files = Files.walk(StoredObjects.FOLDER)) {
             return files.map(file -> StoredObjects.FOLDER.relativize(file).toString())
-                    .filter(name -> name.endsWith(".gz"))
+                    .filter(name -> name.endsWith(".yaml.gz"))
                     .sorted()
                     .toList();
         }
@@ -186,8 +189,7 @@ final class StoredObjectsTest {
                 WITHOUT_PODS,
                 WITHOUT_CLAIMS,
                 WITHOUT_CHILDREN,
-                RESTORED_WITHOUT_PODS,
-                MIGRATED_WITHOUT_PODS);
+                RESTORED_WITHOUT_PODS, MIGRATED_WITHOUT_PODS, RESTORED_BY_0_6, CLAIM_DELETED);
     }
 
     @ParameterizedTest
@@ -207,9 +209,9 @@ final class StoredObjectsTest {
         assertTakenOverWithoutARestart(stored);
     }
 
-    @Test
-    void theSelectorOfTheScaleSubresourceStaysTheSame() throws IOException {
-        var stored = new StoredObjects("0.5.0/upgraded.yaml.gz").withCertificates();
+    @ParameterizedTest
+@ValueSource(strings = {"0.5.0/upgraded.yaml.gz", "0.6.0/upgraded.yaml.gz"})
+void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOException { var stored = new StoredObjects(file).withCertificates();
         JsonObject cluster = stored.find("EtcdCluster", "db").orElseThrow();
         String selector = Json.object(cluster, "status").remove("selector").getAsString();
         var seen = stored.observeServing(clusters, cluster);
@@ -272,11 +274,21 @@ final class StoredObjectsTest {
             strings = {
                 "765abb2c/upgraded-and-restored.yaml.gz",
                 "f42bc985/restored-and-undone.yaml.gz",
-                WITHOUT_SECRETS,
-                RESTORED_WITHOUT_PODS
-            })
+                WITHOUT_SECRETS, RESTORED_WITHOUT_PODS, RESTORED_BY_0_6})
     void finishedRestoresKeepTheirResultsAndAreNotRepeated(String file) throws IOException {
         assertRestoresAreFinished(new StoredObjects(file).withCertificates());
+    }
+
+    @Test
+    void finishedRestoresThatTheRecordLacksAreAddedToIt() throws IOException {
+        var stored = new StoredObjects("765abb2c/upgraded-and-restored.yaml.gz").withCertificates();
+        JsonObject record = stored.find("ConfigMap", "db-latch").orElseThrow();
+        String finished = Json.object(record, "metadata", "annotations").remove(BootstrapRecord.FINISHED_RESTORES).getAsString();
+
+        assertTakenOverWithoutARestart(stored);
+
+        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES).split("\\W+"))
+                .containsExactlyInAnyOrder(finished.split("\\W+"));
     }
 
     private void assertRestoresAreFinished(StoredObjects stored) {
@@ -341,14 +353,23 @@ final class StoredObjectsTest {
         assertRestoresKeepTheirResults(stored);
     }
 
-    @Test
-    void aContinuousBackupKeepsItsUploaderAndItsSchedule() throws IOException {
+    @Test void aContinuousBackupKeepsItsUploaderAndItsSchedule() throws IOException {
         var stored = new StoredObjects("0.2.0/encrypted-continuous.yaml.gz");
         stored.all.addAll(
                 YamlReader.KUBECTL.objects(Files.readString(StoredObjects.FOLDER.resolve("0.2.0/uploader.yaml"))));
-        var image = OperatorImage.named("localhost/etcd-operator:0.2.0-SNAPSHOT");
+        assertUploaderAndScheduleAreKept(stored, "localhost/etcd-operator:0.2.0-SNAPSHOT");
+    }
+
+    @Test
+    void aContinuousBackupOfAClusterWithSignedTokensKeepsItsUploaderAndItsSchedule() throws IOException {
+        var stored = new StoredObjects("0.6.0/upgraded.yaml.gz");
+        assertUploaderAndScheduleAreKept(stored, "localhost/etcd-operator:0.6.0");
+    }
+
+    private static void assertUploaderAndScheduleAreKept(StoredObjects stored, String imageName) {
+        var image = OperatorImage.named(imageName);
         var backups = Controllers.backups(image, url -> "");
-        var seen = stored.observe(backups, stored.ofKind("EtcdBackup").get(0));
+        var seen = stored.observe(backups, stored.find("EtcdBackup", "nightly").orElseThrow());
         backups.observations().forEach(polled -> leavePending(seen, polled.type()));
 
         var steps = Planned.steps(Objects.requireNonNull(backups.reconciler())

@@ -2,6 +2,8 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import java.util.Objects;
 import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
@@ -92,6 +94,19 @@ final class RestoredClusterTest {
                 .access();
         assertThat(access.url()).isEqualTo("s3://a/b");
         assertThat(access.options()).containsExactly("--s3-endpoint", "https://storage.googleapis.com");
+    }
+
+    @Test
+    void theFirstMemberStaysIfAnEarlierReleaseHasRecordedTheRestore() {
+        var formed = new ClusterFixture("{'size':3,'version':'3.6.16','scheduling':{'antiAffinity':'Required'}}").formed();
+        Objects.requireNonNull(formed.pods.get("db-c")).getMetadata().putAnnotationsItem(Annotations.HAS_SOURCE, "true");
+        String earlier = "{'image':'operator:1','source':{'store':{'type':'S3','path':'a/b'}}}";
+
+        formed.maps.get(0).putDataItem(BootstrapRecord.RESTORE, earlier);
+        assertThat(formed.known().steps()).isEmpty();
+
+        formed.maps.get(0).putDataItem(BootstrapRecord.RESTORE, earlier.replaceFirst("[{]", "{'removesSeed':true,"));
+        assertThat(formed.known().steps()).singleElement().asString().startsWith("Remove");
     }
 
     @Test

@@ -230,7 +230,11 @@ final class RestoredSnapshotIT {
         "0.5.0, fmt7/db, 2027-01-04T16:50:53Z, 753, 979, 100, 272a1b097ea1f82f",
         "0.5.0, fmt7/db, 2027-01-04T16:51:04Z, 754, 879, 0, da5c8e67b128868a",
         "0.5.0, fmt7/db, 755, 755, 899, 0, 1792302b057b831a",
-        "0.5.0, fmt7/db, latest, 1592798635550, 979, 100, 272a1b097ea1f82f"
+        "0.5.0, fmt7/db, latest, 1592798635550, 979, 100, 272a1b097ea1f82f",
+        "0.6.0, fmt8/db, 2027-01-05T11:56:43Z, 1422, 1648, 100, b457af47be8811fe",
+        "0.6.0, fmt8/db, 2027-01-05T11:57:16Z, 1423, 1548, 0, dab5f29c6c033203",
+        "0.6.0, fmt8/db, 1424, 1424, 1568, 0, 140432e8cd30eae7",
+        "0.6.0, fmt8/db, latest, 1596258520900, 1648, 100, b457af47be8811fe"
     })
     void aContinuousBackupOfAnEarlierReleaseIsReplayedWithItsKeysAndUsers(
             String release,
@@ -274,6 +278,22 @@ final class RestoredSnapshotIT {
                                 .toString())
                         .startsWith(hash);
             }
+        }
+    }
+
+    @Test
+    void aValueOf40MiBInASegmentOfAnEarlierReleaseIsRestored() throws Exception {
+        String store = unpackStore("0.6.0");
+        String key = folder.resolve("test-only.key").toString();
+
+        try (var server = launchRestored(
+                6, Revisions.at(MONDAY, 0), "--from", store, "--cluster=large8/db", "--keys", key, "--to=latest")) {
+            // etcdctl prints each key and each value on a line, and has no limit for the size of an answer
+            String content = Command.of(Programs.etcdctl(), "--endpoints=" + server.url(), "get", "--prefix", "/")
+                    .run()
+                    .successful();
+            assertThat(Hashing.sha256().hashString(content.strip() + "\n", StandardCharsets.UTF_8).toString())
+                    .startsWith("0ffe18643ce9b986");
         }
     }
 

@@ -303,6 +303,14 @@ class TakeBackTest {
     }
 
     @Test
+    void aManifestThatAnEarlierReleaseHasExportedWaitsForItsVolumes() {
+        annotations.put(Annotations.CLUSTER_ID, Long.toHexString(left.record().clusterId()));
+        onlyVolumes();
+        left.claims.clear();
+        assertThat(question()).contains("volume claims are missing");
+    }
+
+    @Test
     void anExportedManifestWaitsForItsVolumesInAnyNamespaceButIsANewClusterUnderAnotherName() {
         annotations.putAll(ClusterNote.findChanges(left.seen(), left.record()));
         onlyVolumes();

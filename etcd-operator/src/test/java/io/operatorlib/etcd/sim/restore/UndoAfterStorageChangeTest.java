@@ -36,6 +36,24 @@ class UndoAfterStorageChangeTest {
         }
     }
 
+    @Test
+    void aRestoreIsUndoneWhoseClaimsNameOnlyTheUidOfItsRequest() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = TestCluster.converting(sim, TestCluster.shippedRole()).withStorage();
+            cluster.createOnVolumes(1);
+            cluster.converges(1);
+            String old = cluster.state().listed().iterator().next();
+            restore(cluster, "wrong", "member: " + old, "Restored");
+            String claim = "/api/v1/namespaces/default/persistentvolumeclaims/" + old;
+            assertThat(cluster.kubernetes().get(claim).toString()).contains("/replaced-by");
+            cluster.kubernetes().patch(claim, "{\"metadata\":{\"annotations\":{\"etcd.database.coreos.com/replaced-by\":null}}}");
+
+            restore(cluster, "back", "undo: wrong", "Restored");
+
+            assertThat(cluster.kubernetes().get(RESTORES + "/back").toString()).contains(old);
+        }
+    }
+
     private static void restore(TestCluster cluster, String name, String source, String reason) {
         String manifest = """
                 {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdRestore, metadata: {name: %s},

@@ -95,7 +95,7 @@ public record BootstrapRecord(
      * @param known whether this release of the operator, or a later one, has seen the cluster before
      * @param minor the minor version on which all members last agreed: 6 for version 3.6
      * @param refusedGeneration the generation of a spec whose edits an earlier release of the operator has refused. See
-     *     {@link RefusedEdits}
+     *     {@code RefusedEdits}
      * @param storageEdits whether a release that carries out edits of the storage has seen the cluster before
      */
     public record RolloutState(
@@ -203,7 +203,7 @@ public record BootstrapRecord(
     /**
      * A merge patch that records the cluster version.
      *
-     * @param refused the annotations of {@link RefusedEdits}, which need the same write
+     * @param refused the annotations of {@code RefusedEdits}, which need the same write
      */
     public static Map<String, ?> clusterVersion(int minor, Map<String, String> refused) {
         var annotations = new TreeMap<>(refused);

@@ -4,7 +4,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.cluster.bootstrap.RefusedEdits;
+import io.operatorlib.etcd.internal.cluster.earlier.RefusedEdits;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;

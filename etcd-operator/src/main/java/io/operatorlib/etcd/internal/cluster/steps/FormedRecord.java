@@ -7,7 +7,7 @@ import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Member;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.cluster.bootstrap.RefusedEdits;
+import io.operatorlib.etcd.internal.cluster.earlier.RefusedEdits;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;

@@ -11,7 +11,7 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.cluster.bootstrap.RefusedEdits;
+import io.operatorlib.etcd.internal.cluster.earlier.RefusedEdits;
 import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;

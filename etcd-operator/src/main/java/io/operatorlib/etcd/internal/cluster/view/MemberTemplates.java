@@ -15,7 +15,7 @@ import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
-import io.operatorlib.etcd.internal.cluster.secrets.PeerPort;
+import io.operatorlib.etcd.internal.cluster.earlier.PeerPort;
 import io.operatorlib.etcd.internal.cluster.secrets.TokenKey;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;

@@ -10,7 +10,7 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.cluster.bootstrap.RefusedEdits;
+import io.operatorlib.etcd.internal.cluster.earlier.RefusedEdits;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import java.util.Objects;

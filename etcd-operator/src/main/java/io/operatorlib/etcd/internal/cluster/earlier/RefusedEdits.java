@@ -1,5 +1,7 @@
-package io.operatorlib.etcd.internal.cluster.bootstrap;
+package io.operatorlib.etcd.internal.cluster.earlier;
 
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;

@@ -54,14 +54,13 @@ class EtcdChecksTest {
     @Slow
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
-        return Checks.V0_6.tests(scenario());
+        return Checks.tests(scenario());
     }
 
     /** All checks take minutes, so {@code mvn verify} makes a few runs of one of them. */
     @TestFactory
     Stream<DynamicTest> itSurvivesASampleOfCrashes() {
-        return Checks.V0_6
-                .tests(scenario(), Chaos.of(1).every(200))
+        return Checks.tests(scenario(), Chaos.of(1).every(200))
                 .filter(check -> check.getDisplayName().equals("crashPoints"));
     }
 }

@@ -2,7 +2,7 @@ package io.operatorlib.postgres;
 
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Operator;
-import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.testing.apiserver.Webhooks;
 import java.util.List;

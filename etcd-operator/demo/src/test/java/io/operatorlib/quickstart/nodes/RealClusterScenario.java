@@ -9,7 +9,7 @@ import io.operatorlib.quickstart.OnCluster;
 import io.operatorlib.quickstart.Upgrade;
 import io.operatorlib.quickstart.WebhookScenario;
 import io.operatorlib.testing.cluster.Kubectl;
-import io.operatorlib.testing.contract.KubectlSession;
+import testsupport.KubectlSession;
 import io.operatorlib.testing.story.Teller;
 import java.nio.file.Files;
 import java.nio.file.Path;

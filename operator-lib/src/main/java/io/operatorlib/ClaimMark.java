@@ -1,6 +1,8 @@
 package io.operatorlib;
 
 import io.operatorlib.internal.pods.MarkedClaims;
+import io.operatorlib.internal.steps.Facts;
+import io.operatorlib.internal.steps.Step;
 import java.util.Optional;
 import java.util.Set;
 
@@ -56,6 +58,16 @@ public final class ClaimMark {
     /** The string for which the work has last succeeded; empty if it has not, or if no claim exists. */
     public Optional<String> text() {
         return claims.text();
+    }
+
+    Step planAction(String text, ExternalAction action) {
+        MarkedClaims.DueAction due = claims.planAction(text, action);
+        return new Step.PerformOnClaims(
+                action,
+                claims.key(),
+                due.plan().steps(),
+                due.obstacle(),
+                new Facts(claims.describeMarks(), due.facts().steps()));
     }
 
     MarkedClaims claims() {

@@ -65,7 +65,8 @@ public final class ClusterClient {
         return call(kind, client -> {
             var found = new ArrayList<V>();
             client.list(
-                    ListQuery.matching(kind, selection.labels(), selection.fields()).in(namespace),
+                    ListQuery.matching(kind, selection.labels(), selection.fields())
+                            .in(namespace),
                     json -> found.add(selection.projection().apply(ObjectCodec.decode(Codec.SHARED, selection, json))));
             return List.copyOf(found);
         });

@@ -1,20 +1,20 @@
 package io.operatorlib;
 
-import static io.operatorlib.internal.engine.declarations.ControllerDraft.plus;
+import static io.operatorlib.internal.declarations.Declarations.plus;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
-import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.declarations.CallLimit;
-import io.operatorlib.internal.engine.declarations.Carriers;
-import io.operatorlib.internal.engine.declarations.ControllerDraft;
-import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
-import io.operatorlib.internal.engine.declarations.DeclaredPoll;
-import io.operatorlib.internal.engine.declarations.ImmutableControllerDraft;
-import io.operatorlib.internal.engine.declarations.Lookup;
-import io.operatorlib.internal.engine.declarations.SecretNeed;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredCleanup;
+import io.operatorlib.internal.declarations.DeclaredHandler;
+import io.operatorlib.internal.declarations.DeclaredPoll;
+import io.operatorlib.internal.declarations.DeclaredSystems;
+import io.operatorlib.internal.declarations.ImmutableDeclarations;
+import io.operatorlib.internal.declarations.Lookup;
+import io.operatorlib.internal.declarations.SecretNeed;
+import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
@@ -26,7 +26,6 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Connects your {@link Reconciler} to a kind, and declares what the reconciler may read. This controller calls its
@@ -45,68 +44,40 @@ import org.jspecify.annotations.Nullable;
  * throws an exception. The generated RBAC roles follow from the same declarations.
  *
  * <p>Each method returns a new controller. Pass the last one to {@link Operator#controller}.
- *
- * @param kind the kind whose resources are reconciled
- * @param owned the objects that the resources own
- * @param watched other objects that the resources depend on
- * @param observations the external state that is polled
- * @param performers the handlers of external actions
- * @param finalizers those that plans may keep on a resource
- * @param gauges the gauges of a resource
- * @param workers how many resources are reconciled at the same time; see {@link #workers(int)}
- * @param deadline how long a reconcile may take, without its external actions
- * @param reconciler decides what to do; null until {@link #reconcile} was called
  */
-public record Controller<S, T>(
-        Kind<S, T> kind,
-        List<Selection<?, ?>> owned,
-        List<Watched<S, T, ?, ?>> watched,
-        List<Observation<S, T, ?>> observations,
-        List<Performance<?, S, T>> performers,
-        List<String> finalizers,
-        Function<Resource<S, T>, List<Measure>> gauges,
-        int workers,
-        Duration deadline,
-        @Nullable Reconciler<S, T> reconciler) {
+public final class Controller<S, T> {
 
     /**
      * The default number of {@link #workers(int) workers}. More workers would mostly wait for the API server together.
      */
-    public static final int WORKERS = 4;
+    public static final int WORKERS = Declarations.WORKERS;
 
     /**
      * The default deadline of a poll: long enough for a slow answer, and short enough to notice a dead system within
      * seconds.
      */
-    public static final Duration OBSERVATION_DEADLINE = Duration.ofSeconds(5);
+    public static final Duration OBSERVATION_DEADLINE = Declarations.POLL_DEADLINE;
 
     /**
      * The default {@link #deadline(Duration) deadline} of a reconcile, which allows for many steps at a slow API
      * server.
      */
-    public static final Duration DEADLINE = Duration.ofMinutes(2);
+    public static final Duration DEADLINE = Declarations.DEADLINE;
 
     /**
      * The default deadline of an external action. An action is a few requests, so a slower one will probably get no
      * reply.
      */
-    public static final Duration ACT_DEADLINE = Duration.ofSeconds(30);
+    public static final Duration ACT_DEADLINE = DeclaredHandler.DEADLINE;
 
-    public Controller {
-        owned = List.copyOf(owned);
-        watched = List.copyOf(watched);
-        observations = List.copyOf(observations);
-        performers = List.copyOf(performers);
-        finalizers = List.copyOf(finalizers);
-        finalizers.forEach(name -> Names.requireQualified("a finalizer", name));
-        distinct(kind, owned.stream().map(Selection::name).toList());
-        distinct(kind, watched.stream().map(each -> each.selection().name()).toList());
-        if (workers < 1) {
-            throw new IllegalArgumentException("a controller needs at least one worker, not " + workers);
-        }
-        if (deadline.isNegative() || deadline.isZero()) {
-            throw new IllegalArgumentException("a reconcile needs some time, not " + deadline);
-        }
+    private final ImmutableDeclarations<S, T> declared;
+
+    private Controller(ImmutableDeclarations<S, T> declared) {
+        this.declared = declared;
+        distinct(kind(), declared.owned().stream().map(Selection::name).toList());
+        distinct(
+                kind(),
+                declared.watches().stream().map(each -> each.selection().name()).toList());
     }
 
     // a reconciler gets the objects by their class
@@ -117,77 +88,19 @@ public record Controller<S, T>(
         }
     }
 
-    /**
-     * Objects that a resource depends on without owning them.
-     *
-     * @param relation which resources an object concerns
-     * @hidden
-     */
-    public record Watched<S, T, C extends KubernetesObject, V>(Selection<C, V> selection, Relation<S, T, V> relation) {}
-
-    /**
-     * Which resources an object concerns.
-     *
-     * @hidden
-     */
-    public sealed interface Relation<S, T, V> {
-        /**
-         * The object alone tells.
-         *
-         * @hidden
-         */
-        record Mapper<S, T, V>(Function<V, Set<ResourceKey>> keys) implements Relation<S, T, V> {}
-
-        /**
-         * The resource tells, for example by a selector or by a name in its spec.
-         *
-         * @hidden
-         */
-        record Concerns<S, T, V>(BiPredicate<Resource<S, T>, V> test) implements Relation<S, T, V> {}
-    }
-
-    /**
-     * The state of an external system that is polled for each resource.
-     *
-     * @param interval from the end of one poll to the beginning of the next. It is computed when a poll ends and at each
-     *     reconcile, so that a shorter one takes effect at once
-     * @param deadline how long one poll may take
-     * @hidden
-     */
-    @SuppressWarnings("deprecation") // the component keeps its type for programs that use the former name
-    public record Observation<S, T, F>(
-            Class<F> type,
-            Function<Observed<S, T>, Duration> interval,
-            Duration deadline,
-            FactSource<S, T, F> source) {}
-
-    /**
-     * The handler of a family of external actions.
-     *
-     * @param family the sealed type of the actions
-     * @param deadline how long one action may take
-     * @hidden
-     */
-    @SuppressWarnings("deprecation") // the component keeps its type for programs that use the former name
-    public record Performance<A extends Act, S, T>(Class<A> family, Duration deadline, Performer<A, S, T> performer) {}
-
-    private ImmutableControllerDraft<S, T> draft() {
-        return ControllerDraft.from(this);
-    }
-
     /** A controller of this kind, to which you add what it watches and its reconciler. */
     public static <S, T> Controller<S, T> of(Kind<S, T> kind) {
-        return new Controller<>(
-                kind,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                resource -> List.of(),
-                WORKERS,
-                DEADLINE,
-                null);
+        return new Controller<>(ImmutableDeclarations.of(kind));
+    }
+
+    /** The kind whose resources are reconciled. */
+    public Kind<S, T> kind() {
+        return declared.kind();
+    }
+
+    /** The selections of the objects that the resources own. */
+    public List<Selection<?, ?>> owned() {
+        return declared.owned();
     }
 
     /**
@@ -209,7 +122,7 @@ public record Controller<S, T>(
 
     /** Lets the reconciler see the selected objects that the resource owns, and reconciles when one of them changes. */
     public Controller<S, T> owns(Selection<?, ?> selection) {
-        return draft().withOwned(plus(owned, selection)).build();
+        return new Controller<>(declared.withOwned(plus(declared.owned(), selection)));
     }
 
     /**
@@ -239,8 +152,8 @@ public record Controller<S, T>(
     public <C extends KubernetesObject, V> Controller<S, T> referencesLocal(
             Selection<C, V> selection, Function<Resource<S, T>, Set<String>> names) {
         boolean namespaced = KindRef.of(selection).namespaced();
-        if (namespaced && !kind.namespaced()) {
-            throw new IllegalArgumentException(kind.kind() + " has no namespace of its own: use references(...)");
+        if (namespaced && !kind().namespaced()) {
+            throw new IllegalArgumentException(kind().kind() + " has no namespace of its own: use references(...)");
         }
         return references(
                 selection,
@@ -270,7 +183,7 @@ public record Controller<S, T>(
     /** As {@link #references(Class, Function)}, of the selected objects. One that is not selected counts as missing. */
     public <C extends KubernetesObject, V> Controller<S, T> references(
             Selection<C, V> selection, Function<Resource<S, T>, Set<ResourceKey>> names) {
-        return watches(selection, Carriers.<S, T, V>packReference(names));
+        return addWatch(new Watch.ByReference<>(selection, names));
     }
 
     /**
@@ -291,7 +204,7 @@ public record Controller<S, T>(
     /** As {@link #watches(Class, Function)}, of the selected objects. */
     public <C extends KubernetesObject, V> Controller<S, T> watches(
             Selection<C, V> selection, Function<V, Set<ResourceKey>> mapper) {
-        return watches(new Watched<>(selection, new Relation.Mapper<S, T, V>(mapper)));
+        return addWatch(new Watch.ByMapper<>(selection, mapper));
     }
 
     /**
@@ -316,11 +229,11 @@ public record Controller<S, T>(
     /** As {@link #watches(Class, BiPredicate)}, of the selected objects. */
     public <C extends KubernetesObject, V> Controller<S, T> watches(
             Selection<C, V> selection, BiPredicate<Resource<S, T>, V> concerns) {
-        return watches(new Watched<>(selection, new Relation.Concerns<S, T, V>(concerns)));
+        return addWatch(new Watch.ByPredicate<>(selection, concerns));
     }
 
-    private Controller<S, T> watches(Watched<S, T, ?, ?> more) {
-        return draft().withWatched(plus(watched, more)).build();
+    private Controller<S, T> addWatch(Watch<S, T, ?, ?> watch) {
+        return new Controller<>(declared.withWatches(plus(declared.watches(), watch)));
     }
 
     /**
@@ -358,7 +271,12 @@ public record Controller<S, T>(
             Function<Observed<S, T>, Duration> interval,
             Duration deadline,
             ExternalStateSource<S, T, E> source) {
-        return polling(DeprecatedTypes.storedSource(type, interval, deadline, source));
+        Objects.requireNonNull(source, "source");
+        return addPoll(new DeclaredPoll<>(type, interval, deadline, new DeclaredPoll.State<>(source)));
+    }
+
+    private Controller<S, T> addPoll(DeclaredPoll<S, T> poll) {
+        return new Controller<>(declared.withPolls(plus(declared.polls(), poll)));
     }
 
     /**
@@ -370,7 +288,7 @@ public record Controller<S, T>(
     public <E> Controller<S, T> pollsPods(
             Class<E> type, Duration interval, Duration deadline, PodStateSource<S, T, E> source) {
         Objects.requireNonNull(source, "source");
-        return polls(type, interval, deadline, Carriers.packSource(new DeclaredPoll.PodState<>(source)));
+        return addPoll(new DeclaredPoll<>(type, seen -> interval, deadline, new DeclaredPoll.PodState<>(source)));
     }
 
     /**
@@ -390,7 +308,8 @@ public record Controller<S, T>(
             Class<E> type,
             Function<Observed<S, T>, Duration> interval,
             ReferenceSource<S, T, O, E> source) {
-        return polls(type, interval, Carriers.packSource(new DeclaredPoll.Reads<>(Selection.of(kind), source)));
+        return addPoll(new DeclaredPoll<>(
+                type, interval, OBSERVATION_DEADLINE, new DeclaredPoll.Reads<>(Selection.of(kind), source)));
     }
 
     /**
@@ -407,14 +326,10 @@ public record Controller<S, T>(
     public <O extends KubernetesObject> Controller<S, T> looksUp(
             Class<O> type, Function<Observed<S, T>, Set<String>> names) {
         var lookup = new Lookup<>(type, names);
-        if (lookup.kind().namespaced() && !kind.namespaced()) {
-            throw new IllegalArgumentException(kind.kind() + " has no namespace in which to look up objects");
+        if (lookup.kind().namespaced() && !kind().namespaced()) {
+            throw new IllegalArgumentException(kind().kind() + " has no namespace in which to look up objects");
         }
-        return Carriers.addLookup(this, lookup);
-    }
-
-    private Controller<S, T> polling(Observation<S, T, ?> more) {
-        return draft().withObservations(plus(observations, more)).build();
+        return new Controller<>(declared.withLookups(plus(declared.lookups(), lookup)));
     }
 
     /** Sets the handler of the external actions that are of this type; plans run them with {@link Plan#run}. */
@@ -428,11 +343,8 @@ public record Controller<S, T>(
      */
     public <A extends ExternalAction> Controller<S, T> handles(
             Class<A> type, Duration deadline, ActionHandler<A, S, T> handler) {
-        return handling(DeprecatedTypes.storedHandler(type, deadline, handler));
-    }
-
-    private Controller<S, T> handling(Performance<?, S, T> more) {
-        return draft().withHandlers(plus(performers, more)).build();
+        return new Controller<>(
+                declared.withHandlers(plus(declared.handlers(), DeclaredHandler.of(type, deadline, handler))));
     }
 
     /**
@@ -460,7 +372,7 @@ public record Controller<S, T>(
         Objects.requireNonNull(needed);
         var cleanup = new DeclaredCleanup<S, T>(
                 finalizer, seen -> needed.test(seen.resource()), Objects.requireNonNull(function), /* last= */ false);
-        return Carriers.addCleanup(this, cleanup);
+        return new Controller<>(declared.addCleanup(cleanup));
     }
 
     /**
@@ -475,7 +387,7 @@ public record Controller<S, T>(
      * runs like that of a cleanup: it cannot prune, and it creates each object that it applies, so do not pass a reconciler that applies children.
      */
     public Controller<S, T> whileDeleted(Reconciler<S, T> function) {
-        return Carriers.attach(this, new io.operatorlib.internal.engine.declarations.Declarations.WhileDeleted<>(Objects.requireNonNull(function)));
+        return new Controller<>(declared.withWhileDeleted(function));
     }
 
     /**
@@ -489,24 +401,13 @@ public record Controller<S, T>(
      * @param secrets a pure function that names Secrets in the resource's namespace, which the resource does not own
      */
     public Controller<S, T> cleanupNeedsSecrets(String finalizer, Function<Resource<S, T>, Set<String>> secrets) {
-        return Carriers.addSecretNeed(
-                this, new SecretNeed<>(finalizer, Objects.requireNonNull(secrets), resource -> true));
+        return new Controller<>(
+                declared.addSecretNeed(new SecretNeed<>(finalizer, Objects.requireNonNull(secrets), resource -> true)));
     }
 
     /** Lets plans {@linkplain Plan#apply(ExternalKind, String, Object) apply} the objects of an external system, and adds their cleanup. */
     public Controller<S, T> manages(ExternalSystem<S, T> system) {
-        return ExternalInternals.addSystem(this, system);
-    }
-
-    /**
-     * Declares a finalizer, which plans can then keep on a resource with {@link Plan#finalizer}. The controller removes
-     * only finalizers that it declares.
-     *
-     * @deprecated use {@link #cleanup}
-     */
-    @Deprecated(since = "0.3.0")
-    public Controller<S, T> finalizer(String name) {
-        return draft().withFinalizers(plus(finalizers, name)).build();
+        return new Controller<>(DeclaredSystems.add(declared, ExternalInternals.settingsOf(system)));
     }
 
     /**
@@ -515,18 +416,20 @@ public record Controller<S, T>(
      * @param measures a pure function, called at each reconcile
      */
     public Controller<S, T> gauges(Function<Resource<S, T>, List<Measure>> measures) {
-        return draft().withGauges(measures).build();
+        return new Controller<>(declared.withGauges(measures));
     }
 
     /**
      * Reconciles at most that many resources at the same time. One resource is never reconciled twice at once.
      *
      * <p>The limit counts reconciles that only wait, so a few slow calls hold up all other resources. Use it if your actions share
-     * something that bears no more calls. Without it, and with {@link Defaults#V0_6} or later, a slow reconcile lets the next one begin.
+     * something that bears no more calls. Without it, a slow reconcile lets the next one begin.
      */
     public Controller<S, T> workers(int number) {
-        Controller<S, T> limited = draft().withWorkers(number).build();
-        return number == WORKERS ? Carriers.attach(limited, new CallLimit.UsualWorkers<>()) : limited;
+        if (number < 1) {
+            throw new IllegalArgumentException("a controller needs at least one worker, not " + number);
+        }
+        return new Controller<>(declared.withWorkerLimit(number));
     }
 
     /**
@@ -534,7 +437,7 @@ public record Controller<S, T>(
      * {@link #reads} and the listings of {@link #manages} count too, and so does a poll that runs on after its deadline.
      *
      * <p>Use it if your polls share something that bears no more calls, such as a pool of connections. Without it there are eight places
-     * for polls, and with {@link Defaults#V0_6} or later, a slow poll gives up its place to the next one.
+     * for polls, and a slow poll gives up its place to the next one.
      *
      * @throws IllegalArgumentException if the number is not positive
      */
@@ -542,16 +445,19 @@ public record Controller<S, T>(
         if (number < 1) {
             throw new IllegalArgumentException("concurrentPolls must allow at least one poll, not " + number);
         }
-        return Carriers.attach(this, new CallLimit.Polls<>(number));
+        return new Controller<>(declared.withPollLimit(number));
     }
 
     /**
      * Sets how long a reconcile may take, without its external actions. One that takes longer is interrupted, counts as
      * failed and can write no more. If it ignores the interrupt, it keeps its thread and blocks only its own resource;
-     * when many hang like that (with {@link Defaults#V0_6} or later, for five minutes), the operator reports itself as unhealthy.
+     * when many hang like that for five minutes, the operator reports itself as unhealthy.
      */
     public Controller<S, T> deadline(Duration time) {
-        return draft().withDeadline(time).build();
+        if (time.isNegative() || time.isZero()) {
+            throw new IllegalArgumentException("a reconcile needs some time, not " + time);
+        }
+        return new Controller<>(declared.withDeadline(time));
     }
 
     /**
@@ -559,7 +465,7 @@ public record Controller<S, T>(
      * {@link #reconcile(String, Reconciler)}.
      */
     public Controller<S, T> reconcile(Reconciler<S, T> planner) {
-        return Carriers.replaceReconciler(this, planner);
+        return new Controller<>(declared.withName("").withDeclaredReconciler(planner));
     }
 
     /**
@@ -569,68 +475,17 @@ public record Controller<S, T>(
      * @param name lower-case letters, digits and {@code -}; unique among the controllers of the kind
      */
     public Controller<S, T> reconcile(String name, Reconciler<S, T> planner) {
-        return reconcile(Carriers.packName(name, planner));
+        Names.requirePrintable("a controller", name);
+        Names.requireLabelOrEmpty("a controller", name);
+        return new Controller<>(declared.withName(name).withDeclaredReconciler(planner));
     }
 
-    /**
-     * Polls the state of an external system for each resource.
-     *
-     * @deprecated use {@link #polls(Class, Duration, ExternalStateSource)}
-     */
-    @Deprecated(since = "0.1.0")
-    public <F> Controller<S, T> observe(Class<F> type, Duration interval, FactSource<S, T, F> source) {
-        return polls(type, interval, source::observe);
-    }
-
-    /**
-     * Polls the state of an external system for each resource, with a deadline for each poll.
-     *
-     * @deprecated use {@link #polls(Class, Duration, Duration, ExternalStateSource)}
-     */
-    @Deprecated(since = "0.1.0")
-    public <F> Controller<S, T> observe(
-            Class<F> type, Duration interval, Duration deadline, FactSource<S, T, F> source) {
-        return polls(type, interval, deadline, source::observe);
-    }
-
-    /**
-     * Polls the state of an external system for each resource, with an interval that depends on the resource.
-     *
-     * @deprecated use {@link #polls(Class, Function, ExternalStateSource)}
-     */
-    @Deprecated(since = "0.1.0")
-    public <F> Controller<S, T> observe(
-            Class<F> type, Function<Observed<S, T>, Duration> interval, FactSource<S, T, F> source) {
-        return polls(type, interval, source::observe);
-    }
-
-    /**
-     * Sets the handler of a family of external actions.
-     *
-     * @deprecated use {@link #handles(Class, ActionHandler)}
-     */
-    @Deprecated(since = "0.1.0")
-    public <A extends Act> Controller<S, T> performs(Class<A> family, Performer<A, S, T> performer) {
-        return performs(family, ACT_DEADLINE, performer);
-    }
-
-    /**
-     * Sets the handler of a family of external actions, with a deadline for each action.
-     *
-     * @deprecated use {@link #handles(Class, Duration, ActionHandler)}
-     */
-    @Deprecated(since = "0.1.0")
-    public <A extends Act> Controller<S, T> performs(Class<A> family, Duration deadline, Performer<A, S, T> performer) {
-        return handling(new Performance<>(family, deadline, performer));
-    }
-
-    /**
-     * Exposes gauges for each resource.
-     *
-     * @deprecated use {@link #gauges(Function)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Controller<S, T> measure(Function<Resource<S, T>, List<Measure>> measures) {
-        return gauges(measures);
+    /** Throws {@link IllegalArgumentException} if the controller has no reconciler. */
+    Declarations<S, T> declarations() {
+        if (declared.declaredReconciler().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the controller of " + kind() + " has no reconciler: add .reconcile(...)");
+        }
+        return declared;
     }
 }

@@ -5,11 +5,11 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.access.RequiredPermissions;
-import io.operatorlib.internal.engine.EngineSettings;
-import io.operatorlib.internal.engine.fields.Adoption;
+import io.operatorlib.internal.declarations.KindOptions;
+import io.operatorlib.internal.fields.Adoption;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.queue.Backoff;
 import java.time.Duration;
 import java.util.List;
@@ -36,9 +36,9 @@ public final class ControllerOptions {
     private static final List<String> VERBS = List.of("get", "list", "create", "patch", "delete");
 
     private final KindRef kind;
-    private final EngineSettings.Loop loop;
+    private final KindOptions loop;
     private final List<Access> accesses;
-    private final Set<EngineSettings.Flag> flags;
+    private final Set<KindOptions.Flag> flags;
 
     private record Access(KindRef kind, String subresource, List<String> verbs, Need need) {
         Access(KindRef kind, List<String> verbs, Need need) {
@@ -46,8 +46,7 @@ public final class ControllerOptions {
         }
     }
 
-    private ControllerOptions(
-            KindRef kind, EngineSettings.Loop loop, List<Access> accesses, Set<EngineSettings.Flag> flags) {
+    private ControllerOptions(KindRef kind, KindOptions loop, List<Access> accesses, Set<KindOptions.Flag> flags) {
         this.kind = kind;
         this.loop = loop;
         this.accesses = accesses;
@@ -56,7 +55,7 @@ public final class ControllerOptions {
 
     /** The default options for the controllers of this kind. */
     public static ControllerOptions of(Kind<?, ?> kind) {
-        return new ControllerOptions(KindRef.of(kind), EngineSettings.Loop.DEFAULT, List.of(), Set.of());
+        return new ControllerOptions(KindRef.of(kind), KindOptions.DEFAULT, List.of(), Set.of());
     }
 
     /**
@@ -72,7 +71,7 @@ public final class ControllerOptions {
             throw new IllegalArgumentException(
                     "retry delays must be 1 ms <= first <= longest <= 1 day, not " + first + " and " + longest);
         }
-        return with(new EngineSettings.Loop(
+        return with(new KindOptions(
                 new Backoff(first, longest), loop.sources(), loop.adoption(), loop.readyDespite(), loop.keptKeys()));
     }
 
@@ -82,29 +81,7 @@ public final class ControllerOptions {
      */
     public ControllerOptions eventSource(EventSource source) {
         var sources = Stream.concat(loop.sources().stream(), Stream.of(source)).toList();
-        return with(new EngineSettings.Loop(
-                loop.backoff(), sources, loop.adoption(), loop.readyDespite(), loop.keptKeys()));
-    }
-
-    /**
-     * Calls the reconciler also after a change of a child that it has not read, and compares each child in each reconcile.
-     *
-     * @deprecated remove the call: every reconciler is called again after its own writes, and a pure one needs no more
-     */
-    @Deprecated(since = "0.2.0")
-    public ControllerOptions reconcileAfterOwnWrites() {
-        return with(EngineSettings.Flag.NO_SHORTCUTS);
-    }
-
-    /**
-     * Removes what may protect or hold data only if a plan names it: a finalizer by {@link Plan#release}, so that an early return skips
-     * no cleanup, and a custom resource by {@link Plan#prune(ObjectKind)}.
-     *
-     * @deprecated use {@link Defaults#V0_3} or later, which includes it
-     */
-    @Deprecated(since = "0.3.0")
-    public ControllerOptions explicitRemoval() {
-        return with(EngineSettings.Flag.EXPLICIT_REMOVAL);
+        return with(new KindOptions(loop.backoff(), sources, loop.adoption(), loop.readyDespite(), loop.keptKeys()));
     }
 
     /**
@@ -115,7 +92,7 @@ public final class ControllerOptions {
      * becomes {@code Unknown} if a step fails, or the plan stops to wait.
      */
     public ControllerOptions plainStatus() {
-        return with(EngineSettings.Flag.PLAIN_STATUS);
+        return with(KindOptions.Flag.PLAIN_STATUS);
     }
 
     /**
@@ -123,7 +100,7 @@ public final class ControllerOptions {
      * your own pods. Such a poll then keeps its interval, leaves {@code Reconciled} alone, and causes no warning and no alert.
      */
     public ControllerOptions expectsFailedPolls() {
-        return with(EngineSettings.Flag.EXPECTS_FAILED_POLLS);
+        return with(KindOptions.Flag.EXPECTS_FAILED_POLLS);
     }
 
     /**
@@ -131,7 +108,7 @@ public final class ControllerOptions {
      * {@linkplain Operator#skipForbiddenNamespaces skips} then leaves nothing {@linkplain Observed#unknown unknown} in the others.
      */
     public ControllerOptions watchesWithinNamespace() {
-        return with(EngineSettings.Flag.WITHIN_NAMESPACE);
+        return with(KindOptions.Flag.WITHIN_NAMESPACE);
     }
 
     /**
@@ -147,7 +124,7 @@ public final class ControllerOptions {
      * @param harmless a pure function. After several calls, a failure has to pass one of the tests
      */
     public ControllerOptions readyDespite(Predicate<Outcome.Failed> harmless) {
-        return with(new EngineSettings.Loop(
+        return with(new KindOptions(
                 loop.backoff(),
                 loop.sources(),
                 loop.adoption(),
@@ -157,7 +134,7 @@ public final class ControllerOptions {
 
     /**
      * Declares that a {@linkplain Plan#remember remembered} value also holds for a resource that is created again from an export, with
-     * or without its data. With {@link Defaults#V0_3} or later, the library otherwise asks the user about the value before it runs a plan.
+     * or without its data. The library otherwise asks the user about the value before it runs a plan.
      *
      * <pre>{@code
      * ControllerOptions.of(SITE).keepsWhenRecreated("first-image")
@@ -170,8 +147,7 @@ public final class ControllerOptions {
     public ControllerOptions keepsWhenRecreated(String key) {
         Remembered.check(key, null);
         var keys = Set.copyOf(Sets.union(loop.keptKeys(), Set.of(key)));
-        return with(
-                new EngineSettings.Loop(loop.backoff(), loop.sources(), loop.adoption(), loop.readyDespite(), keys));
+        return with(new KindOptions(loop.backoff(), loop.sources(), loop.adoption(), loop.readyDespite(), keys));
     }
 
     /**
@@ -262,10 +238,10 @@ public final class ControllerOptions {
 
     private ControllerOptions with(Adoption more) {
         Adoption all = loop.adoption().and(more);
-        return with(new EngineSettings.Loop(loop.backoff(), loop.sources(), all, loop.readyDespite(), loop.keptKeys()));
+        return with(new KindOptions(loop.backoff(), loop.sources(), all, loop.readyDespite(), loop.keptKeys()));
     }
 
-    private ControllerOptions with(EngineSettings.Loop changed) {
+    private ControllerOptions with(KindOptions changed) {
         return new ControllerOptions(kind, changed, accesses, flags);
     }
 
@@ -277,11 +253,11 @@ public final class ControllerOptions {
                 kind, loop, Stream.concat(accesses.stream(), Stream.of(access)).toList(), flags);
     }
 
-    private ControllerOptions with(EngineSettings.Flag flag) {
+    ControllerOptions with(KindOptions.Flag flag) {
         return new ControllerOptions(kind, loop, accesses, Set.copyOf(Sets.union(flags, Set.of(flag))));
     }
 
-    Set<EngineSettings.Flag> flags() {
+    Set<KindOptions.Flag> flags() {
         return flags;
     }
 
@@ -289,7 +265,7 @@ public final class ControllerOptions {
         return kind;
     }
 
-    EngineSettings.Loop loop() {
+    KindOptions loop() {
         return loop;
     }
 

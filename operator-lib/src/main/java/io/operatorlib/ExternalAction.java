@@ -18,5 +18,4 @@ package io.operatorlib;
  * }
  * }</pre>
  */
-@SuppressWarnings("deprecation") // so that plans and handlers of the former name accept it
-public interface ExternalAction extends Act {}
+public interface ExternalAction {}

@@ -41,7 +41,7 @@ public final class GeneratedSecret {
 
     private enum Option {
         RETAINED,
-        SYNCED,
+
         RENEWABLE
     }
 
@@ -61,9 +61,8 @@ public final class GeneratedSecret {
     }
 
     /**
-     * Begins with the metadata, the type and the fixed values of the Secret. Labels, annotations and fixed values that are
-     * new in a later template are added. Existing ones follow the template too; with {@link Defaults#V0_2}, they do so only
-     * with {@link #synced}.
+     * Begins with the metadata, the type and the fixed values of the Secret. Labels, annotations and fixed values follow the template,
+     * as with an apply, which needs the permission to patch Secrets. The random values stay.
      *
      * @throws IllegalArgumentException if the Secret has no name, or was read from the API
      */
@@ -92,14 +91,6 @@ public final class GeneratedSecret {
      */
     public GeneratedSecret retained() {
         return with(Option.RETAINED);
-    }
-
-    /**
-     * Changes and removes labels, annotations and fixed values with the template, as an apply does. The random values stay.
-     * This needs the permission to patch Secrets. With {@link Defaults#V0_3} or later, every generated Secret is synced.
-     */
-    public GeneratedSecret synced() {
-        return with(Option.SYNCED);
     }
 
     /**
@@ -148,11 +139,6 @@ public final class GeneratedSecret {
     /** Tells whether the Secret is {@link #retained}. */
     public boolean isRetained() {
         return options.contains(Option.RETAINED);
-    }
-
-    /** Tells whether the Secret is {@link #synced}. */
-    public boolean isSynced() {
-        return options.contains(Option.SYNCED);
     }
 
     private GeneratedSecret with(Option option) {

@@ -8,14 +8,13 @@ import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.Children;
-import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.fields.OwnAnnotations;
-import io.operatorlib.internal.engine.systems.Listing;
+import io.operatorlib.internal.external.Listing;
+import io.operatorlib.internal.fields.OwnAnnotations;
+import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.Remembered;
-import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.pods.Inspection;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.SchemaDefaults;
@@ -61,14 +60,13 @@ public final class Observed<S, T> {
     private final Outcome lastOutcome;
     private final Instant now;
     private final long nonce;
-    private final Rules rules;
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
 
     private Observed(Builder<S, T> builder) {
         this.kind = builder.kind;
         this.stored = builder.resource;
-        this.resource = withoutOwnAnnotations(stored, builder.rules);
+        this.resource = withoutOwnAnnotations(stored);
         this.unknown = List.copyOf(builder.unknown);
         this.lookedUp = List.copyOf(builder.lookedUp);
         this.owned = Map.copyOf(builder.owned);
@@ -79,13 +77,13 @@ public final class Observed<S, T> {
         this.lastOutcome = builder.lastOutcome;
         this.now = builder.now;
         this.nonce = builder.nonce;
-        this.rules = builder.rules;
+
         this.restMissing = builder.restMissing;
     }
 
     /**
-     * Begins what an operator would observe of a resource that was just created, for tests of reconcilers. The observation has the
-     * operator's {@link Defaults}, and the spec has the {@linkplain io.operatorlib.crd.Default default values} of the operator's CRD. Admission
+     * Begins what an operator would observe of a resource that was just created, for tests of reconcilers. The spec
+     * has the {@linkplain io.operatorlib.crd.Default default values} of the operator's CRD. Admission
      * webhooks are not called.
      *
      * <p>What the test does not add is missing: there are no other objects, and the state of external systems is not known yet.
@@ -97,8 +95,7 @@ public final class Observed<S, T> {
      * }</pre>
      */
     public static <S, T> Builder<S, T> by(Operator operator, Kind<S, T> kind, String namespace, String name, S spec) {
-        return of(kind, namespace, name, passThroughServer(operator, kind, spec))
-                .defaults(operator.parts.rules().selected());
+        return of(kind, namespace, name, passThroughServer(operator, kind, spec));
     }
 
     /** Takes the way that a spec takes in a cluster: it is written, gets the default values of the CRD, and is read again. */
@@ -118,15 +115,14 @@ public final class Observed<S, T> {
 
     /**
      * Begins an observation of a resource with your own metadata or status. Add every kind and external state that the
-     * reconciler reads, even if it is empty: reading anything else throws an exception. Also {@linkplain Builder#defaults select the rules}.
+     * reconciler reads, even if it is empty: reading anything else throws an exception.
      */
     public static <S, T> Builder<S, T> of(Kind<S, T> kind, Resource<S, T> resource) {
         return new Builder<>(kind, resource, false);
     }
 
     /**
-     * Like {@link #by}, for a test that has no operator. The spec stays as it is, so a field with a default value can be null. Select the same
-     * {@linkplain Builder#defaults rules} as in your operator.
+     * Like {@link #by}, for a test that has no operator. The spec stays as it is, so a field with a default value can be null.
      */
     public static <S, T> Builder<S, T> of(Kind<S, T> kind, String namespace, String name, S spec) {
         var meta = new Meta(
@@ -169,7 +165,7 @@ public final class Observed<S, T> {
 
     /**
      * The stored status, for reporting what changed. Do not base decisions on it: any client may have written it, and it
-     * may be outdated. It is also empty if it does not fit its type: with {@link Defaults#V0_3} or later, {@link #unknown} then says so.
+     * may be outdated. It is also empty if it does not fit its type: {@link #unknown} then says so.
      */
     public Optional<T> status() {
         return Optional.ofNullable(resource.status());
@@ -194,22 +190,9 @@ public final class Observed<S, T> {
         return unknown;
     }
 
-    /** The same observation of a resource that is not being deleted. */
-    Observed<S, T> withoutDeletion() {
-        var builder = new Builder<>(kind, withMeta(stored, stored.meta().annotations(), null), restMissing);
-        builder.owned.putAll(owned);
-        builder.watched.putAll(watched);
-        builder.externalStates.putAll(externalStates);
-        builder.causes.putAll(causes);
-        builder.notServed.addAll(notServed);
-        builder.unknown.addAll(unknown);
-        builder.lookedUp.addAll(lookedUp);
-        return builder.lastOutcome(lastOutcome).now(now).nonce(nonce).build();
-    }
-
-    private static <S, T> Resource<S, T> withoutOwnAnnotations(Resource<S, T> resource, Rules rules) {
+    private static <S, T> Resource<S, T> withoutOwnAnnotations(Resource<S, T> resource) {
         Meta meta = resource.meta();
-        var foreign = Maps.filterKeys(meta.annotations(), name -> !OwnAnnotations.isHidden(name, rules));
+        var foreign = Maps.filterKeys(meta.annotations(), name -> !OwnAnnotations.isHidden(name));
         return foreign.size() == meta.annotations().size()
                 ? resource
                 : withMeta(resource, foreign, meta.deletionTimestamp());
@@ -357,19 +340,6 @@ public final class Observed<S, T> {
         return Optional.of(causes.getOrDefault(type, ExternalState.Cause.of(usual)));
     }
 
-    /**
-     * The state of an external system.
-     *
-     * @deprecated use {@link #externalState(Class)}
-     */
-    @Deprecated(since = "0.1.0")
-    public <F> Fact<F> fact(Class<F> type) {
-        var state = externalState(type);
-        return state instanceof ExternalState.Unknown<F> unknown
-                ? new Fact.Unknown<>(unknown.reason(), unknown.pending())
-                : Fact.known(((ExternalState.Known<F>) state).value());
-    }
-
     /** The objects of a type that the controller has {@linkplain Controller#looksUp looked up} for this reconcile, and that exist. */
     public <O extends KubernetesObject> List<O> lookedUp(Class<O> type) {
         return lookedUp.stream().filter(type::isInstance).map(type::cast).toList();
@@ -435,11 +405,6 @@ public final class Observed<S, T> {
         return owned.getOrDefault(type, List.of()).stream().findFirst().map(type::cast);
     }
 
-    /** The rules by which the plan for this observation is carried out. */
-    Rules rules() {
-        return rules;
-    }
-
     /** Builds an observation. */
     public static final class Builder<S, T> {
         private final Kind<S, T> kind;
@@ -455,7 +420,6 @@ public final class Observed<S, T> {
         private Outcome lastOutcome = new Outcome.None();
         private Instant now = Instant.EPOCH;
         private long nonce;
-        private Rules rules = Rules.of(Rules.UNSELECTED);
 
         private Builder(Kind<S, T> kind, Resource<S, T> resource, boolean restMissing) {
             this.kind = kind;
@@ -516,24 +480,6 @@ public final class Observed<S, T> {
         }
 
         /**
-         * Adds the state of an external system.
-         *
-         * @param fact null if it is not known yet
-         * @deprecated use {@link #externalState(Class, ExternalState)}
-         */
-        @Deprecated(since = "0.1.0")
-        public <F> Builder<S, T> fact(Class<F> type, @Nullable Fact<F> fact) {
-            if (fact instanceof Fact.Known<F> known) {
-                return externalState(type, ExternalState.known(known.value()));
-            }
-            return externalState(
-                    type,
-                    fact instanceof Fact.Unknown<F> unknown
-                            ? new ExternalState.Unknown<>(unknown.why(), unknown.asking())
-                            : ExternalState.pending(NOT_POLLED));
-        }
-
-        /**
          * Sets the resource's objects of an external kind, by their names, for {@link ExternalKind#find}.
          *
          * <pre>{@code
@@ -578,15 +524,6 @@ public final class Observed<S, T> {
 
         public Builder<S, T> nonce(long random) {
             nonce = random;
-            return this;
-        }
-
-        /**
-         * Selects the rules. Pass the same constant as to {@link Operator#defaults}, or a {@link Rollout} can plan other steps in
-         * your test than in production. Without this call, {@code Observed.of} gives you {@link Defaults#V0_2}, as an operator does.
-         */
-        public Builder<S, T> defaults(Defaults rules) {
-            this.rules = Rules.of(rules);
             return this;
         }
 

@@ -8,11 +8,9 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.RemovedSettings;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.declarations.DeclarationChecks;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.DeletedCrds;
-import io.operatorlib.internal.engine.declarations.DeclarationChecks;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.internal.install.HelmChart;
 import io.operatorlib.internal.install.InstallManifest;
@@ -88,7 +86,7 @@ public final class Operator {
      */
     public Operator controller(Controller<?, ?> controller) {
         List<Controller<?, ?>> all = plus(parts.addedControllers(), controller);
-        DeclarationChecks.check(Declarations.ofAll(all), Rules.ofProcess());
+        DeclarationChecks.check(OperatorParts.declare(all));
         return new Operator(parts.withAddedControllers(all));
     }
 

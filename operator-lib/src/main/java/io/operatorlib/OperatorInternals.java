@@ -89,9 +89,4 @@ public final class OperatorInternals {
     public boolean elects() {
         return parts.chosenElection() != null;
     }
-
-    /** Whether the wait for a command ends with the time that is left of the Lease at its start. */
-    public static boolean isLimitedByLease(PodCommand command) {
-        return command.isLimitedByLease();
-    }
 }

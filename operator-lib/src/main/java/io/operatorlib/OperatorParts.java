@@ -13,15 +13,15 @@ import io.operatorlib.internal.ServedOperator;
 import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.access.RbacManifests;
 import io.operatorlib.internal.access.RequiredPermissions;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.declarations.DeclarationChecks;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.ElectedEngine;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.DeletedCrds;
-import io.operatorlib.internal.engine.declarations.DeclarationChecks;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.Training;
 import io.operatorlib.internal.engine.shard.ShardSettings;
 import io.operatorlib.internal.engine.write.FieldManagers;
@@ -58,10 +58,6 @@ abstract class OperatorParts {
     @Value.Parameter
     abstract String name();
 
-    Rules rules() {
-        return Rules.ofProcess();
-    }
-
     abstract List<Crd> addedCrds();
 
     /** The CRDs with what the controllers and the conversions add to them. */
@@ -87,7 +83,7 @@ abstract class OperatorParts {
                 && own.stream().noneMatch(Declarations::isImperative)
                 && options().stream()
                         .noneMatch(each ->
-                                each.kind().equals(kind) && each.flags().contains(EngineSettings.Flag.PLAIN_STATUS));
+                                each.kind().equals(kind) && each.flags().contains(KindOptions.Flag.PLAIN_STATUS));
     }
 
     private Optional<UnaryOperator<String>> findConversionTo(Kind<?, ?> hub) {
@@ -107,7 +103,13 @@ abstract class OperatorParts {
     abstract List<Controller<?, ?>> addedControllers();
 
     List<Declarations<?, ?>> controllers() {
-        return Declarations.ofAll(addedControllers());
+        return declare(addedControllers());
+    }
+
+    static List<Declarations<?, ?>> declare(List<Controller<?, ?>> controllers) {
+        return controllers.stream()
+                .<Declarations<?, ?>>map(Controller::declarations)
+                .toList();
     }
 
     AdmissionRules admissionRules() {
@@ -238,9 +240,7 @@ abstract class OperatorParts {
             permissions.electing(election);
         }
         placedServer().ifPresent(permissions::serving);
-        placedServer()
-                .filter(UnreadyAddresses::areNeededBy)
-                .ifPresent(permissions::publishingUnreadyAddresses);
+        placedServer().filter(UnreadyAddresses::areNeededBy).ifPresent(permissions::publishingUnreadyAddresses);
         if (!namespaces().isEmpty()) {
             permissions.outsideOfWatchedNamespaces(crds(), policy(), controllers());
         }
@@ -365,8 +365,8 @@ abstract class OperatorParts {
     private EngineSettings engineSettings(@Nullable LeaderElection by, boolean local) {
         controllers().forEach(controller -> requireStatusSubresource(controller.kind()));
         DeclarationChecks.requireDistinctNames(controllers());
-        var flags = new HashMap<KindRef, Set<EngineSettings.Flag>>();
-        var loops = new HashMap<KindRef, EngineSettings.Loop>();
+        var flags = new HashMap<KindRef, Set<KindOptions.Flag>>();
+        var loops = new HashMap<KindRef, KindOptions>();
         for (ControllerOptions each : options()) {
             if (controllers().stream()
                     .noneMatch(controller -> KindRef.of(controller.kind()).equals(each.kind()))) {
@@ -375,18 +375,9 @@ abstract class OperatorParts {
             }
             FieldManagers.checkForeign(name(), each.loop().adoption());
             flags.computeIfAbsent(each.kind(), any -> new HashSet<>()).addAll(each.flags());
-            loops.merge(each.kind(), each.loop(), EngineSettings.Loop::and);
+            loops.merge(each.kind(), each.loop(), KindOptions::and);
         }
         return new EngineSettings(
-                namespaces(),
-                namespaceLabels(),
-                skipsForbidden(),
-                loops,
-                shardSettings(by),
-                by,
-                local,
-                flags,
-                rules(),
-                Observed::withoutDeletion);
+                namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by), by, local, flags);
     }
 }

@@ -1,8 +1,12 @@
 package io.operatorlib;
 
-import io.operatorlib.internal.engine.attempt.FailureCauses;
-import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.steps.KindsOfClasses;
+import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepFailure;
+import io.operatorlib.internal.steps.StepName;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** What became of the last plan for a resource. */
@@ -50,20 +54,76 @@ public sealed interface Outcome {
      *         && failed.cause() == Outcome.Cause.IMMUTABLE
      *         && failed.concerns("Job", "import");
      * }</pre>
-     *
-     * @param step the step, as it prints
-     * @param reason one word in CamelCase: the API's reason ({@code Forbidden}, {@code Invalid}, {@code Conflict}, …),
-     *     or the action's
-     * @param message for people
-     * @param since when this step first failed with this reason, with no success since
-     * @param times how often in a row
      */
-    record Failed(String step, String reason, String message, Instant since, int times) implements Outcome {
+    final class Failed implements Outcome {
         private static final Set<String> REFUSALS = Set.of("Forbidden", "Invalid", "BadRequest");
+
+        private final StepFailure failure;
+        private final Instant since;
+        private final int times;
+
+        Failed(StepFailure failure, Instant since, int times) {
+            this.failure = failure;
+            this.since = since;
+            this.times = times;
+        }
+
+        /**
+         * The first failure of a step, for {@link Observed.Builder#lastOutcome} in a unit test.
+         *
+         * <pre>{@code
+         * Outcome.Failed.of(Plan.withoutStatus().apply(service), Outcome.Cause.FORBIDDEN, "Forbidden", "exceeded quota")
+         * }</pre>
+         *
+         * @param step a plan with only the step that has failed; without a step, the reconciler itself has failed
+         * @param reason {@code Waiting} for a plan that is only {@linkplain #waiting() waiting}
+         * @throws IllegalArgumentException if the plan has several steps
+         */
+        public static Failed of(Plan<?> step, Cause cause, String reason, String message) {
+            List<Step> steps = step.steps();
+            if (steps.size() > 1
+                    || steps.stream()
+                            .anyMatch(only -> only instanceof Step.Independent || only instanceof Step.Together)) {
+                throw new IllegalArgumentException(
+                        "pass a plan with only the step that has failed, and outside any independent part");
+            }
+            StepName name = steps.isEmpty() ? StepName.PLAN : steps.get(0).name(new KindsOfClasses());
+            return new Failed(new StepFailure(name, cause, reason, message, /* alone= */ true), Instant.EPOCH, 1);
+        }
+
+        /** The same failure after it has happened several times in a row, for a unit test. */
+        public Failed repeated(int count, Instant first) {
+            return new Failed(failure, first, count);
+        }
+
+        /** The step as it prints, such as {@code Apply Service hello}. */
+        public String step() {
+            return failure.step().text();
+        }
+
+        /** One word in CamelCase: the API's reason ({@code Forbidden}, {@code Invalid}, {@code Conflict}, …), or the action's. */
+        public String reason() {
+            return failure.reason();
+        }
+
+        /** The message, for people. */
+        public String message() {
+            return failure.message();
+        }
+
+        /** When this step first failed with this reason, with no success since. */
+        public Instant since() {
+            return since;
+        }
+
+        /** How often the step has failed in a row. */
+        public int times() {
+            return times;
+        }
 
         /** The kind of this failure. */
         public Cause cause() {
-            return FailureCauses.of(step, reason, message);
+            return failure.cause();
         }
 
         /**
@@ -71,37 +131,39 @@ public sealed interface Outcome {
          * then describe the awaited step. A plan also waits for a Job that has failed: see {@link Rollout#failed()}.
          */
         public boolean waiting() {
-            return reason.equals(StepRefusedException.WAITING);
+            return reason().equals(StepFailure.WAITING);
         }
 
         /** Tells whether the failed step creates, generates, applies, patches or deletes an object. */
         public boolean writes() {
-            return FailureCauses.writes(step);
+            return failure.step().writes();
         }
 
         /** Tells whether the failed step is a {@code create}, its {@linkplain #dryRun() dry run}, or a {@code generate}. */
         public boolean creates() {
-            return FailureCauses.creates(step, "");
+            return failure.step().creates();
         }
 
         /** Like {@link #creates()}, for an object of this kind with any name. */
         public boolean creates(String kind) {
-            return FailureCauses.creates(step, kind + " ");
+            return creates() && failure.step().kind().equals(kind);
         }
 
         /** Tells whether the failed step writes the object of this kind, for example {@code Job}, and this name. */
         public boolean concerns(String kind, String name) {
-            return FailureCauses.writes(step, kind + " " + name);
+            return writes()
+                    && failure.step().kind().equals(kind)
+                    && failure.step().subject().equals(name);
         }
 
         /** Tells whether the failed step is a {@link Plan#dryRun}. The other methods answer as for the creation itself. */
         public boolean dryRun() {
-            return step.startsWith(FailureCauses.DRY_RUN);
+            return failure.step().type() == StepName.Type.DRY_RUN;
         }
 
         /** Tells whether the failed step runs this action. */
         public boolean concerns(ExternalAction action) {
-            return step.equals(FailureCauses.PERFORM + action);
+            return failure.step().equals(StepName.ofAction(action));
         }
 
         /**
@@ -109,7 +171,30 @@ public sealed interface Outcome {
          * has to change the resource, a policy, or the operator's permissions.
          */
         public boolean refused() {
-            return REFUSALS.contains(reason) || cause() == Cause.FORBIDDEN;
+            return REFUSALS.contains(reason()) || cause() == Cause.FORBIDDEN;
+        }
+
+        StepFailure failure() {
+            return failure;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Failed that
+                    && failure.equals(that.failure)
+                    && since.equals(that.since)
+                    && times == that.times;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(failure, since, times);
+        }
+
+        @Override
+        public String toString() {
+            return "Failed[step=" + step() + ", reason=" + reason() + ", message=" + message() + ", since=" + since
+                    + ", times=" + times + "]";
         }
     }
 }

@@ -2,15 +2,11 @@ package io.operatorlib;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.external.ExternalKind;
-import io.operatorlib.internal.engine.markers.ApplyGroup;
-import io.operatorlib.internal.engine.markers.DryRunCreation;
-import io.operatorlib.internal.engine.markers.ExternalApply;
-import io.operatorlib.internal.engine.markers.ExternalPrune;
-import io.operatorlib.internal.engine.markers.FinalizerRelease;
-import io.operatorlib.internal.engine.markers.RunOnce;
-import io.operatorlib.internal.engine.markers.WaitUntil;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.steps.ApplyGroups;
+import io.operatorlib.internal.steps.PlanTree;
+import io.operatorlib.internal.steps.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Building a plan changes nothing in the cluster. Each call such as {@code apply} adds a step. After your reconciler
- * has returned, the library carries out the steps in order, and then writes the status. With {@link Defaults#V0_3} or later:
+ * has returned, the library carries out the steps in order, and then writes the status:
  *
  * <ul>
  *   <li>If a step fails, the library skips the later steps, and reconciles again after a delay.
@@ -46,27 +42,26 @@ import org.jspecify.annotations.Nullable;
  *       plan still runs, except {@link #prune()}.
  * </ul>
  *
- * @param status the new status; null leaves the stored fields unchanged. Fields and conditions that others have
- *     written stay in either case
- * @param steps the writes and actions, in the order in which they run
- * @param conditions the conditions to report, one of each type
- * @param notes the Kubernetes Events
- * @param finalizers the finalizers that a plan with {@link Defaults#V0_2} keeps
- * @param requeueAfter when to reconcile again, even if nothing changes
+ * <p>Two plans are equal if they have equal steps and reports.
  */
-public record Plan<T>(
-        @Nullable T status,
-        List<Step> steps,
-        List<Condition> conditions,
-        List<Note> notes,
-        List<String> finalizers,
-        Optional<Duration> requeueAfter) {
+public final class Plan<T> {
+    private final @Nullable T status;
+    private final List<Step> steps;
+    private final List<Condition> conditions;
+    private final List<Note> notes;
+    private final Optional<Duration> requeueAfter;
 
-    public Plan {
-        steps = List.copyOf(steps);
-        conditions = List.copyOf(conditions);
-        notes = List.copyOf(notes);
-        finalizers = List.copyOf(finalizers);
+    private Plan(
+            @Nullable T status,
+            List<Step> steps,
+            List<Condition> conditions,
+            List<Note> notes,
+            Optional<Duration> requeueAfter) {
+        this.status = status;
+        this.steps = List.copyOf(steps);
+        this.conditions = List.copyOf(conditions);
+        this.notes = List.copyOf(notes);
+        this.requeueAfter = requeueAfter;
     }
 
     /**
@@ -82,7 +77,7 @@ public record Plan<T>(
      * only {@code plan.apply(service);} has no effect.
      */
     public static <T> Plan<T> of(T status) {
-        return new Plan<>(status, List.of(), List.of(), List.of(), List.of(), Optional.empty());
+        return new Plan<>(status, List.of(), List.of(), List.of(), Optional.empty());
     }
 
     /**
@@ -90,7 +85,7 @@ public record Plan<T>(
      * report, for a cleanup, or for a part that you join with {@link #and}. You can still add steps and conditions.
      */
     public static <T> Plan<T> withoutStatus() {
-        return new Plan<>(null, List.of(), List.of(), List.of(), List.of(), Optional.empty());
+        return new Plan<>(null, List.of(), List.of(), List.of(), Optional.empty());
     }
 
     /**
@@ -116,7 +111,7 @@ public record Plan<T>(
      * @throws IllegalArgumentException if the object was read from the API rather than built
      */
     public Plan<T> dryRun(KubernetesObject object) {
-        return run(new DryRunCreation(built(object), /* withinQuota= */ false));
+        return then(new Step.DryRun(built(object), /* withinQuota= */ false));
     }
 
     /**
@@ -126,7 +121,7 @@ public record Plan<T>(
      * @throws IllegalArgumentException if the object was read from the API rather than built
      */
     public Plan<T> dryRunWithinQuota(KubernetesObject object) {
-        return run(new DryRunCreation(built(object), /* withinQuota= */ true));
+        return then(new Step.DryRun(built(object), /* withinQuota= */ true));
     }
 
     /**
@@ -149,9 +144,8 @@ public record Plan<T>(
     }
 
     /**
-     * Applies a Deployment, StatefulSet or DaemonSet, or runs a Job. With {@link Defaults#V0_4}, the step is done once the rollout has been
-     * {@linkplain Rollout#complete complete} with this spec, even if a pod fails later. With {@code V0_3}, it is done only while the
-     * rollout is complete. Later objects are applied meanwhile; {@link #applyAndWait} holds them back.
+     * Applies a Deployment, StatefulSet or DaemonSet, or runs a Job. The step is done once the rollout has been
+     * {@linkplain Rollout#complete complete} with this spec, even if a pod fails later. Later objects are applied meanwhile; {@link #applyAndWait} holds them back.
      */
     public Plan<T> apply(Rollout rollout) {
         return rollout.addTo(this, /* awaited= */ false);
@@ -162,7 +156,7 @@ public record Plan<T>(
      * after this step until a listing shows the object as wanted. Only directly following applies of the same kind do not wait for that.
      */
     public <D> Plan<T> apply(ExternalKind<D> kind, String name, D wanted) {
-        return run(new ExternalApply(kind, name, wanted, Optional.empty()));
+        return then(new Step.ApplyExternal(kind, name, wanted, Optional.empty()));
     }
 
     /**
@@ -172,11 +166,12 @@ public record Plan<T>(
      * @param secret the name of a Secret that the resource owns, {@linkplain #generate generates} or references
      */
     public <D> Plan<T> applyWithPassword(ExternalKind<D> kind, String name, D wanted, String secret, String key) {
-        return run(new ExternalApply(kind, name, wanted, Optional.of(new ExternalApply.Password(secret, key))));
+        return then(
+                new Step.ApplyExternal(kind, name, wanted, Optional.of(new Step.ApplyExternal.Password(secret, key))));
     }
 
     /**
-     * Applies a rollout, and stops the plan here until the rollout is complete. Needs {@link Defaults#V0_3} or later.
+     * Applies a rollout, and stops the plan here until the rollout is complete.
      *
      * <pre>{@code
      * return Plan.of(status).applyAndWait(database).applyAndWait(migration).apply(web).prune();
@@ -189,7 +184,7 @@ public record Plan<T>(
     /**
      * Stops the plan here unless {@code ready} is true. The objects of the later steps stay as they are, and a
      * {@linkplain Controller#cleanup cleanup} keeps its finalizer. The next plan is made when something observed changes, or after
-     * {@link #requeueAfter}. Needs {@link Defaults#V0_3} or later.
+     * {@link #requeueAfter}.
      *
      * <pre>{@code
      * return plan.waitUntil(queue.isEmpty(), "the queue is empty").run(new DeleteQueue(name));
@@ -198,7 +193,7 @@ public record Plan<T>(
      * @param what completes the message "waiting until …" in the condition {@code Reconciled}
      */
     public Plan<T> waitUntil(boolean ready, String what) {
-        return run(new WaitUntil(ready, Objects.requireNonNull(what)));
+        return then(new Step.Wait(ready, Objects.requireNonNull(what)));
     }
 
     /**
@@ -239,7 +234,7 @@ public record Plan<T>(
      * Deletes the owned objects that the controller has applied before, and that no step of this plan names. The step waits until all
      * steps before it are done, also those of independent parts, and until nothing is {@linkplain Observed#unknown unknown}.
      *
-     * <p>Volume claims, volumes and namespaces stay, and with {@link Defaults#V0_3} or later also custom resources: they may hold data, so only
+     * <p>Volume claims, volumes, namespaces and custom resources stay: they may hold data, so only
      * {@link #prune(Class)} and {@link #prune(ObjectKind)} delete them.
      */
     public Plan<T> prune() {
@@ -262,7 +257,7 @@ public record Plan<T>(
      * data, so {@link #prune()} leaves them alone. Nothing is deleted until all earlier steps are done, and all polls have answered.
      */
     public Plan<T> prune(ExternalKind<?> kind) {
-        return run(new ExternalPrune(Objects.requireNonNull(kind)));
+        return then(new Step.PruneExternal(Objects.requireNonNull(kind)));
     }
 
     /**
@@ -275,7 +270,7 @@ public record Plan<T>(
 
     /** Changes an observed object by a JSON merge patch; a null value removes a field. */
     public Plan<T> patch(KubernetesObject observed, Map<String, ?> patch) {
-        return then(new Step.Patch(target(observed), patch));
+        return then(new Step.Patch(target(observed), patch, /* mergesItems= */ false));
     }
 
     /**
@@ -292,7 +287,7 @@ public record Plan<T>(
      * a second time, list both mounts.
      */
     public Plan<T> patchItems(KubernetesObject observed, Map<String, ?> patch) {
-        return then(new Step.PatchItems(target(observed), patch));
+        return then(new Step.Patch(target(observed), patch, /* mergesItems= */ true));
     }
 
     /** Sets a label of an observed object, or removes it if the value is null. */
@@ -311,25 +306,26 @@ public record Plan<T>(
      * it owns, such as the pods of a Job. A Secret that a user has supplied for {@link #generate} stays, with a Warning Event.
      */
     public Plan<T> delete(KubernetesObject observed) {
-        return then(new Step.Delete(target(observed), null, null));
+        return delete(observed, DeletionPropagation.BACKGROUND);
     }
 
     /** Deletes an observed object, unless it has changed since it was observed. */
     public Plan<T> deleteUnchanged(KubernetesObject observed) {
         return then(new Step.Delete(
-                target(observed), Objects.requireNonNull(observed.getMetadata()).getResourceVersion(), null));
+                target(observed),
+                Objects.requireNonNull(observed.getMetadata()).getResourceVersion(),
+                null,
+                DeletionPropagation.BACKGROUND));
     }
 
     /** Deletes an observed object with this grace period. */
     public Plan<T> delete(KubernetesObject observed, Duration grace) {
-        return then(new Step.Delete(target(observed), null, grace));
+        return then(new Step.Delete(target(observed), null, grace, DeletionPropagation.BACKGROUND));
     }
 
     /** Deletes an observed object, and chooses what happens to the objects that it owns. */
     public Plan<T> delete(KubernetesObject observed, DeletionPropagation propagation) {
-        return propagation == DeletionPropagation.BACKGROUND
-                ? delete(observed)
-                : then(new Step.DeleteWithPropagation(target(observed), Objects.requireNonNull(propagation)));
+        return then(new Step.Delete(target(observed), null, null, Objects.requireNonNull(propagation)));
     }
 
     /**
@@ -337,19 +333,20 @@ public record Plan<T>(
      * Controller#handles}.
      */
     public Plan<T> run(ExternalAction action) {
-        return then(new Step.Perform(action));
+        return then(new Step.Perform(action, Optional.empty()));
     }
 
     /**
      * Runs an action and then {@linkplain #remember remembers} a value, unless the key has that value already. So the action runs again
-     * when the value changes. It also runs again if the operator crashes before the value is stored. Needs {@link Defaults#V0_3} or later.
+     * when the value changes. It also runs again if the operator crashes before the value is stored.
      *
      * <pre>{@code
      * return plan.runOnce("welcomed", seen.spec().admin(), new SendWelcome(seen.spec().admin()));
      * }</pre>
      */
     public Plan<T> runOnce(String key, String value, ExternalAction action) {
-        return run(new RunOnce(Objects.requireNonNull(action), new Step.Remember(key, Objects.requireNonNull(value))));
+        return then(new Step.Perform(
+                Objects.requireNonNull(action), Optional.of(new Step.Remember(key, Objects.requireNonNull(value)))));
     }
 
     /**
@@ -362,27 +359,16 @@ public record Plan<T>(
      * }</pre>
      *
      * <p>The key of the mark is also that of a {@link #runOnce} record, so a release can switch between the two without repeating the
-     * action. No other step of the resource may use that key. Needs {@link Defaults#V0_3} or later.
+     * action. No other step of the resource may use that key.
      *
      * @param text 1 to 4,096 characters, which every reader of the claim can see
      */
     public Plan<T> runOnceOn(ClaimMark claim, String text, ExternalAction action) {
-        return run(claim.claims().planAction(text, Objects.requireNonNull(action)));
+        return then(claim.planAction(text, Objects.requireNonNull(action)));
     }
 
-    /**
-     * Runs an action on an external system.
-     *
-     * @deprecated use {@link #run(ExternalAction)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Plan<T> act(Act act) {
-        return then(new Step.Perform(act));
-    }
-
-    /** Adds a step. */
-    public Plan<T> then(Step step) {
-        return new Plan<>(status, plus(steps, step), conditions, notes, finalizers, requeueAfter);
+    Plan<T> then(Step step) {
+        return new Plan<>(status, plus(steps, step), conditions, notes, requeueAfter);
     }
 
     /**
@@ -393,7 +379,7 @@ public record Plan<T>(
      * }</pre>
      *
      * <p>The steps of the other plan come after these. Its status, if it has one, and its conditions replace these. The
-     * result has the Events and finalizers of both, and the earlier time to reconcile again.
+     * result has the Events of both, and the earlier time to reconcile again.
      */
     public Plan<T> and(Plan<? extends T> other) {
         var allConditions = new ArrayList<>(conditions);
@@ -405,9 +391,6 @@ public record Plan<T>(
                 Stream.concat(steps.stream(), other.steps.stream()).toList(),
                 allConditions,
                 Stream.concat(notes.stream(), other.notes.stream()).distinct().toList(),
-                Stream.concat(finalizers.stream(), other.finalizers.stream())
-                        .distinct()
-                        .toList(),
                 Stream.concat(requeueAfter.stream(), other.requeueAfter.stream())
                         .min(Duration::compareTo));
     }
@@ -429,8 +412,7 @@ public record Plan<T>(
     /** As {@link #independently(UnaryOperator)}, for a part that is a plan already. Its reports are joined as by {@link #and}. */
     public Plan<T> independently(Plan<? extends T> other) {
         List<Step> group = other.steps.isEmpty() ? List.of() : List.of(new Step.Independent(other.steps));
-        return and(
-                new Plan<T>(other.status, group, other.conditions, other.notes, other.finalizers, other.requeueAfter));
+        return and(new Plan<T>(other.status, group, other.conditions, other.notes, other.requeueAfter));
     }
 
     /**
@@ -444,26 +426,7 @@ public record Plan<T>(
      * }</pre>
      */
     public Plan<T> together() {
-        return new Plan<>(status, ApplyGroup.arrange(steps), conditions, notes, finalizers, requeueAfter);
-    }
-
-    /**
-     * Like {@link #and} if {@code ready} is true. Otherwise the other plan waits: it writes and reports nothing, its objects are
-     * not {@linkplain #prune() pruned}, and its finalizers are kept. To turn a child off, leave it out of the plan instead.
-     *
-     * <pre>{@code
-     * return plan.apply(migration).when(migration.complete(), server(seen));
-     * }</pre>
-     *
-     * @deprecated use {@link #applyAndWait} or {@link #waitUntil} to wait, and an {@code if} to leave steps out
-     */
-    @Deprecated(since = "0.3.0")
-    public Plan<T> when(boolean ready, Plan<? extends T> other) {
-        if (ready) {
-            return and(other);
-        }
-        List<Step> waiting = List.of(new Step.Waiting(other.steps));
-        return and(new Plan<T>(null, waiting, List.of(), List.of(), other.finalizers, Optional.empty()));
+        return new Plan<>(status, ApplyGroups.arrange(steps), conditions, notes, requeueAfter);
     }
 
     /**
@@ -475,7 +438,7 @@ public record Plan<T>(
         condition.checked();
         var others = new ArrayList<>(conditions);
         others.removeIf(other -> other.type().equals(condition.type()));
-        return new Plan<>(status, steps, plus(others, condition), notes, finalizers, requeueAfter);
+        return new Plan<>(status, steps, plus(others, condition), notes, requeueAfter);
     }
 
     /**
@@ -501,7 +464,17 @@ public record Plan<T>(
     }
 
     private Plan<T> event(Note event) {
-        return new Plan<>(status, steps, conditions, plus(notes, event), finalizers, requeueAfter);
+        return new Plan<>(status, steps, conditions, plus(notes, event), requeueAfter);
+    }
+
+    /** The new status; null if the stored fields stay unchanged. Fields and conditions that others have written stay in either case. */
+    public @Nullable T status() {
+        return status;
+    }
+
+    /** The conditions that this plan reports, one of each type. */
+    public List<Condition> conditions() {
+        return conditions;
     }
 
     /** The Kubernetes Events that this plan emits. */
@@ -510,101 +483,75 @@ public record Plan<T>(
     }
 
     /**
-     * The Kubernetes Events that this plan emits.
-     *
-     * @deprecated use {@link #events()}
-     */
-    @Deprecated(since = "0.1.0")
-    @Override
-    public List<Note> notes() {
-        return notes;
-    }
-
-    // region deprecated-delegate
-    /**
-     * Emits a Kubernetes Event.
-     *
-     * @deprecated use {@link #event(String, String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Plan<T> note(String reason, String message) {
-        return event(reason, message);
-    }
-    // endregion
-
-    /**
-     * Emits a Kubernetes Event of type {@code Warning}.
-     *
-     * @deprecated use {@link #warningEvent(String, String)}
-     */
-    @Deprecated(since = "0.1.0")
-    public Plan<T> warn(String reason, String message) {
-        return warningEvent(reason, message);
-    }
-
-    /**
-     * Keeps a finalizer on the resource. The controller must declare it with {@link Controller#finalizer}. It ends with
-     * {@link #release}, and without {@link ControllerOptions#explicitRemoval} also with any plan for a deleted resource that leaves it out.
-     *
-     * @deprecated use {@link Controller#cleanup}, whose finalizer the library stores
-     */
-    @Deprecated(since = "0.3.0")
-    public Plan<T> finalizer(String name) {
-        return new Plan<>(status, steps, conditions, notes, plus(finalizers, name), requeueAfter);
-    }
-
-    /**
-     * Removes a finalizer from a resource that is being deleted, once the whole cleanup is done: no step has failed or
-     * {@linkplain #when waits}, and the Jobs that it applies have succeeded. For any other resource it does nothing.
-     *
-     * <pre>{@code
-     * return plan.apply(lastBackup).when(lastBackup.complete(), dropUser).release(FINALIZER);
-     * }</pre>
-     *
-     * @deprecated use {@link Controller#cleanup}, whose finalizer the library removes
-     */
-    @Deprecated(since = "0.3.0")
-    public Plan<T> release(String finalizer) {
-        return run(new FinalizerRelease(Objects.requireNonNull(finalizer)));
-    }
-
-    /**
      * Reconciles the resource again after this time, even if nothing changes. There is no periodic resync, so use this
      * method for scheduled work. Each plan replaces the timer of the previous plan.
      */
     public Plan<T> requeueAfter(Duration time) {
-        return new Plan<>(status, steps, conditions, notes, finalizers, Optional.of(time));
+        return new Plan<>(status, steps, conditions, notes, Optional.of(time));
     }
 
-    /** Whether the plan has a step. A status, conditions and Events are no steps. */
+    /** When the resource is reconciled again, even if nothing changes; empty if the plan sets no timer. */
+    public Optional<Duration> requeueAfter() {
+        return requeueAfter;
+    }
+
+    /** Tells whether the plan has a step. A status, conditions and Events are no steps. */
     public boolean hasSteps() {
         return !steps.isEmpty();
     }
 
-    /** The objects of a class that the plan applies, also in its independent parts. */
+    /** The objects of a class that the plan applies, also in its independent parts and its rollouts. */
     public <O extends KubernetesObject> List<O> applied(Class<O> type) {
-        return flatten(steps)
-                .flatMap(step -> step instanceof Step.Apply apply ? Stream.of(apply.object()) : Stream.empty())
-                .filter(type::isInstance)
-                .map(type::cast)
-                .toList();
+        return new PlanTree(steps)
+                .findAll(Step.OnBuilt.class).stream()
+                        .filter(step -> step instanceof Step.Apply || step instanceof Step.ApplyWorkload)
+                        .map(Step.OnBuilt::object)
+                        .filter(type::isInstance)
+                        .map(type::cast)
+                        .toList();
     }
 
-    /** Whether the plan deletes an observed object of a class, also in an independent part. */
+    /** Tells whether the plan deletes an observed object of a class, also in an independent part or a rollout. Pruning does not count. */
     public boolean deletes(Class<? extends KubernetesObject> type) {
-        return flatten(steps)
-                .anyMatch(step -> step instanceof Step.Delete delete
-                        && type.isAssignableFrom(delete.target().type()));
+        return new PlanTree(steps)
+                .findAll(Step.Delete.class).stream()
+                        .anyMatch(
+                                delete -> type.isAssignableFrom(delete.target().type()));
     }
 
     /** The same steps and timer, without the status, the conditions and the Events. */
     public <U> Plan<U> withoutReports() {
-        return new Plan<>(null, steps, List.of(), List.of(), finalizers, requeueAfter);
+        return new Plan<>(null, steps, List.of(), List.of(), requeueAfter);
     }
 
-    private static Stream<Step> flatten(List<Step> steps) {
-        return steps.stream()
-                .flatMap(step -> step instanceof Step.Independent part ? flatten(part.steps()) : Stream.of(step));
+    List<Step> steps() {
+        return steps;
+    }
+
+    /** The same conditions, Events and timer with another status and other steps. */
+    Plan<T> replace(@Nullable T otherStatus, List<Step> otherSteps) {
+        return new Plan<>(otherStatus, otherSteps, conditions, notes, requeueAfter);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Plan<?> that
+                && Objects.equals(status, that.status)
+                && steps.equals(that.steps)
+                && conditions.equals(that.conditions)
+                && notes.equals(that.notes)
+                && requeueAfter.equals(that.requeueAfter);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(status, steps, conditions, notes, requeueAfter);
+    }
+
+    @Override
+    public String toString() {
+        return "Plan[status=" + status + ", steps=" + steps + ", conditions=" + conditions + ", events=" + notes
+                + ", requeueAfter=" + requeueAfter + "]";
     }
 
     private static <E> List<E> plus(List<E> list, E more) {

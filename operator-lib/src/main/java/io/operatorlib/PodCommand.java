@@ -27,16 +27,9 @@ public final class PodCommand {
     private final List<String> arguments;
     private final String input;
     private final Duration timeout;
-    private final boolean limitedByLease;
 
-    private PodCommand(
-            ResourceKey pod,
-            String container,
-            List<String> arguments,
-            String input,
-            Duration timeout,
-            boolean limitedByLease) {
-        this.limitedByLease = limitedByLease;
+    private PodCommand(ResourceKey pod, String container, List<String> arguments, String input, Duration timeout) {
+
         this.pod = pod;
         this.container = container;
         this.arguments = arguments;
@@ -59,7 +52,7 @@ public final class PodCommand {
         if (all.stream().anyMatch(argument -> argument.indexOf(0) >= 0)) {
             throw new IllegalArgumentException("an argument cannot have a NUL character: pass the text as input");
         }
-        return new PodCommand(pod, container, all, "", TIMEOUT, true);
+        return new PodCommand(pod, container, all, "", TIMEOUT);
     }
 
     /** The namespace and the name of the pod. */
@@ -79,8 +72,7 @@ public final class PodCommand {
 
     /** Sends a text to the standard input as UTF-8, and then closes the input. */
     public PodCommand input(String text) {
-        return new PodCommand(
-                pod, container, arguments, Objects.requireNonNull(text, "input"), timeout, limitedByLease);
+        return new PodCommand(pod, container, arguments, Objects.requireNonNull(text, "input"), timeout);
     }
 
     /** The standard input; empty if there is none. */
@@ -95,19 +87,7 @@ public final class PodCommand {
      * @throws IllegalArgumentException unless the time is positive, and at most one hour
      */
     public PodCommand waitAtMost(Duration time) {
-        return new PodCommand(pod, container, arguments, input, checkTimeout(time), false);
-    }
-
-    /**
-     * Sets how long to wait for the command. The deadline of the poll or action, and the time that is left of the leadership, can shorten the wait.
-     *
-     * @throws IllegalArgumentException unless the time is positive, and at most one hour
-     * @deprecated use {@link #waitAtMost}. With the default Lease this wait ends after 10 to 12 seconds, even if the leader renews the Lease, and
-     *     a longer command is started again
-     */
-    @Deprecated(since = "0.5.0")
-    public PodCommand timeout(Duration time) {
-        return new PodCommand(pod, container, arguments, input, checkTimeout(time), true);
+        return new PodCommand(pod, container, arguments, input, checkTimeout(time));
     }
 
     /** The longest wait for the command. */
@@ -121,10 +101,6 @@ public final class PodCommand {
                     "a command's timeout must be positive and at most one hour, not " + time);
         }
         return time;
-    }
-
-    boolean isLimitedByLease() {
-        return limitedByLease;
     }
 
     /** The program and its container. The arguments and the input are left out, so that the text is safe to log. */

@@ -12,21 +12,19 @@ import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.internal.cache.Children;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.engine.fields.OwnAnnotations;
-import io.operatorlib.internal.engine.markers.Facts;
-import io.operatorlib.internal.engine.markers.RolloutSteps;
+import io.operatorlib.internal.fields.OwnAnnotations;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.BuiltInKinds;
-import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.pods.Findings;
 import io.operatorlib.internal.pods.HeldPods;
 import io.operatorlib.internal.pods.JobOnClaims;
 import io.operatorlib.internal.pods.JobRun;
 import io.operatorlib.internal.pods.MarkedClaims;
 import io.operatorlib.internal.pods.Revision;
-import io.operatorlib.internal.pods.WorkloadInspector;
 import io.operatorlib.internal.pods.WorkloadProgress;
+import io.operatorlib.internal.steps.Facts;
+import io.operatorlib.internal.steps.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -153,7 +151,7 @@ public final class Rollout {
      * If the Job's result is on a volume, as that of an import, use {@link #onceOn}.
      *
      * <p>The last success counts until the Job of another string succeeds. So if a user mistypes the string and then
-     * reverts the edit, the work is not repeated. With {@link Defaults#V0_4}, a failed Job also runs again when its spec changes.
+     * reverts the edit, the work is not repeated. A failed Job also runs again when its spec changes.
      */
     public Rollout oncePer(String input) {
         require("oncePer", "Job");
@@ -165,7 +163,7 @@ public final class Rollout {
      * and its mark has another value. For an import, pass the name of the source, so that a new image does not repeat the import.
      *
      * <p>A new release of your operator can replace {@code oncePer(text)} by this call. If the Job keeps its name and its text, neither
-     * the upgrade nor its rollback runs the Job again. Needs {@link Defaults#V0_3} or later.
+     * the upgrade nor its rollback runs the Job again.
      *
      * @param text 1 to 4,096 characters, which every reader of the claim can see
      */
@@ -237,8 +235,7 @@ public final class Rollout {
     }
 
     private boolean hasBeenComplete() {
-        return seen.rules().remembersCompleteRollouts()
-                && !(desired instanceof V1Job)
+        return !(desired instanceof V1Job)
                 && (complete() || live.filter(revision::wasCompleteIn).isPresent());
     }
 
@@ -258,7 +255,7 @@ public final class Rollout {
     }
 
     private JobRun jobRun() {
-        return new JobRun(seen, seen.rules(), topic -> seen.keyOf(topic, key), (V1Job) desired(), revision, live);
+        return new JobRun(seen, topic -> seen.keyOf(topic, key), (V1Job) desired(), revision, live);
     }
 
     private JobOnClaims jobOn(Mark wanted) {
@@ -267,16 +264,14 @@ public final class Rollout {
 
     /** @param awaited whether all later steps wait for the rollout */
     <T> Plan<T> addTo(Plan<T> plan, boolean awaited) {
-        if (!awaited && mark == null && seen.rules().infersFromPlans()) {
-            return addSteps(plan);
-        }
+
         Plan<T> own = addSteps(Plan.withoutStatus());
         for (Plan.Note warning : own.events()) {
             plan = plan.warningEvent(warning.reason(), warning.message());
         }
         var workload =
                 with(desired, new V1ObjectMeta().namespace(key.namespace()).name(key.name()));
-        return plan.run(new RolloutSteps(
+        return plan.then(new Step.RollOut(
                 workload,
                 own.steps(),
                 complete() || (!awaited && hasBeenComplete()),
@@ -287,7 +282,8 @@ public final class Rollout {
 
     private Facts findFacts() {
         if (mark != null) {
-            return jobOn(mark).facts();
+            return new Facts(
+                    mark.claims().describeMarks(), jobOn(mark).planFacts().steps());
         }
         return hasBeenComplete()
                 ? new Facts(
@@ -304,7 +300,7 @@ public final class Rollout {
 
     private <T> Plan<T> addSteps(Plan<T> plan) {
         for (String need : progress.get().needs()) {
-            plan = plan.warningEvent(WorkloadInspector.NEEDS_ACTION, this + ": " + need);
+            plan = plan.warningEvent(Findings.NEEDS_ACTION, this + ": " + need);
         }
         if (mark != null) {
             for (Step step : jobOn(mark).decide().plan().steps()) {
@@ -320,8 +316,7 @@ public final class Rollout {
         }
         boolean keepsReplicas = autoscaled
                 || (replicas(desired).isEmpty()
-                        && live.flatMap(Rollout::replicas).orElse(1) > 1
-                        && !seen.rules().keeps(FormerBehavior.OMITTED_REPLICAS_ARE_RESET));
+                        && live.flatMap(Rollout::replicas).orElse(1) > 1);
         return keepsReplicas || replaceable
                 ? plan.then(new Step.ApplyWorkload(desired(), keepsReplicas, replaceable))
                 : plan.apply(desired());

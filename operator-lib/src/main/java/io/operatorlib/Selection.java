@@ -179,6 +179,7 @@ public final class Selection<K extends KubernetesObject, V> {
 
     @Override
     public String toString() {
-        return (kind == null ? type.getSimpleName() : kind) + " with the labels " + labels + " and the fields " + fields;
+        return (kind == null ? type.getSimpleName() : kind) + " with the labels " + labels + " and the fields "
+                + fields;
     }
 }

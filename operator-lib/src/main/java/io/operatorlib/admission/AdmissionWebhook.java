@@ -203,7 +203,8 @@ public final class AdmissionWebhook<S> {
         if (type.namespaced() && !kind().namespaced()) {
             throw new IllegalArgumentException(kind().kind() + " has no namespace in which to look up objects");
         }
-        if (settings.lookups().stream().anyMatch(known -> KindRef.of(known.selection()).equals(type))) {
+        if (settings.lookups().stream()
+                .anyMatch(known -> KindRef.of(known.selection()).equals(type))) {
             throw new IllegalArgumentException(type + " is looked up twice: return all names from one function");
         }
         var all = new ArrayList<>(settings.lookups());

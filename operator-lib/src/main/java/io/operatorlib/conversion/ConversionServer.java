@@ -58,7 +58,8 @@ public final class ConversionServer {
             throw new IllegalArgumentException("the URL of a webhook must begin with https: " + url);
         }
         int port = uri.getPort() < 0 ? 443 : uri.getPort();
-        return new ConversionServer(ImmutableServerSettings.of("", "https://" + uri.getHost() + ":" + port + PATH, port, secret));
+        return new ConversionServer(
+                ImmutableServerSettings.of("", "https://" + uri.getHost() + ":" + port + PATH, port, secret));
     }
 
     /** Adds the conversion of a kind. */
@@ -81,7 +82,8 @@ public final class ConversionServer {
     /** Takes the certificates from a Secret that another program writes and renews, such as cert-manager. */
     public ConversionServer certificatesFrom(String otherSecret) {
         return new ConversionServer(settings.withSecret(otherSecret)
-                .withCertificatesFromElsewhere(true).withCertificateFolder(Optional.empty()));
+                .withCertificatesFromElsewhere(true)
+                .withCertificateFolder(Optional.empty()));
     }
 
     /**
@@ -91,7 +93,8 @@ public final class ConversionServer {
      * @param folder where {@code tls.crt} and {@code tls.key} are mounted; changed files are loaded without a restart
      */
     public ConversionServer managedElsewhere(Path folder) {
-        return new ConversionServer(settings.withCertificatesFromElsewhere(true).withCertificateFolder(folder.toAbsolutePath()));
+        return new ConversionServer(
+                settings.withCertificatesFromElsewhere(true).withCertificateFolder(folder.toAbsolutePath()));
     }
 
     /**
@@ -105,8 +108,7 @@ public final class ConversionServer {
 
     /** Sets how long new certificates are valid. Each is renewed when a third of its time is left. */
     public ConversionServer validity(Duration authority, Duration serving) {
-        return new ConversionServer(settings.withAuthorityValidity(authority)
-                .withServingValidity(serving));
+        return new ConversionServer(settings.withAuthorityValidity(authority).withServingValidity(serving));
     }
 
     /** The conversions, one for each kind. */

@@ -3,8 +3,8 @@ package io.operatorlib.crd;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
@@ -417,7 +417,8 @@ public final class Crd {
 
     /** This CRD with what only its operator knows. The manifest is the same. */
     Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
-        Crd used = with(settings.withComputedStatus(computedStatus).withOperated(true).withToHub(toHub));
+        Crd used = with(
+                settings.withComputedStatus(computedStatus).withOperated(true).withToHub(toHub));
         used.tree = sharedTree();
         return used;
     }

@@ -1,6 +1,6 @@
 package io.operatorlib.crd;
 
-import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.schema.Release;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.operatorlib.crd;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.CrdFiles;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;

@@ -4,8 +4,8 @@ import io.kubernetes.client.extended.controller.reconciler.Reconciler;
 import io.kubernetes.client.extended.controller.reconciler.Request;
 import io.kubernetes.client.extended.controller.reconciler.Result;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.caches.CacheAccess;
-import io.operatorlib.internal.engine.declarations.ImperativeReconciler;
+import io.operatorlib.internal.cache.CacheAccess;
+import io.operatorlib.internal.declarations.ImperativeReconciler;
 import java.util.Collection;
 import java.util.List;
 

@@ -1,8 +1,7 @@
 package io.operatorlib.external;
 
-import io.operatorlib.Controller;
 import io.operatorlib.internal.InternalApi;
-import io.operatorlib.internal.engine.systems.DeclaredSystems;
+import io.operatorlib.internal.declarations.SystemSettings;
 import java.util.Optional;
 
 /**
@@ -14,9 +13,9 @@ import java.util.Optional;
 public final class ExternalInternals {
     private ExternalInternals() {}
 
-    /** Implements {@link Controller#manages}. */
-    public static <S, T> Controller<S, T> addSystem(Controller<S, T> controller, ExternalSystem<S, T> system) {
-        return DeclaredSystems.add(controller, system.settings());
+    /** What a system declares. */
+    public static <S, T> SystemSettings<S, T> settingsOf(ExternalSystem<S, T> system) {
+        return system.settings();
     }
 
     /** Finds what a listed value needs. */

@@ -1,7 +1,7 @@
 package io.operatorlib.external;
 
 import io.operatorlib.Observed;
-import io.operatorlib.internal.engine.systems.Listing;
+import io.operatorlib.internal.external.Listing;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class).holdsData();
  * }</pre>
  *
- * <p>With {@link io.operatorlib.Defaults#V0_6} or later, each kind needs either {@link #holdsData} or {@link #holdsNoData}.
+ * <p>Each kind needs either {@link #holdsData} or {@link #holdsNoData}.
  *
  * <p>The comparison and the options count only on the value that {@link ExternalSystem#kind} gets, and not on one in a plan.
  *

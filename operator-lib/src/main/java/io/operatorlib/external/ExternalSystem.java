@@ -1,11 +1,10 @@
 package io.operatorlib.external;
 
-import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
-import io.operatorlib.internal.engine.declarations.ImmutableSystemSettings;
-import io.operatorlib.internal.engine.declarations.SystemSettings;
+import io.operatorlib.internal.declarations.ImmutableSystemSettings;
+import io.operatorlib.internal.declarations.SystemSettings;
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ import java.util.function.Predicate;
  * }</pre>
  *
  * <p>The library lists each resource's objects regularly, and creates or updates those that differ from the plan. When the resource is
- * deleted, it deletes them after all other cleanups of the operator, unless {@link #keptIf} keeps them. It needs {@link io.operatorlib.Defaults#V0_3} or later.
+ * deleted, it deletes them after all other cleanups of the operator, unless {@link #keptIf} keeps them.
  */
 public final class ExternalSystem<S, T> {
     /** A longer time is probably a mistake in the unit. */
@@ -72,7 +71,7 @@ public final class ExternalSystem<S, T> {
 
     /**
      * Names a Secret beside each resource, whose values clients get from {@link ExternalCall#credential}. The Secret is kept for the
-     * cleanup, as by {@link Controller#cleanupNeedsSecrets}.
+     * cleanup, as by {@code Controller.cleanupNeedsSecrets}.
      */
     public ExternalSystem<S, T> credentials(Function<Resource<S, T>, String> secret) {
         return new ExternalSystem<>(settings.withCredentials(secret));
@@ -83,7 +82,7 @@ public final class ExternalSystem<S, T> {
      * gets at most half of the controller's concurrent polls, and half of its workers for writes; one worker cannot be shared. The
      * {@linkplain #callsPerSecond rate limit} and the {@linkplain RetryAfterException pause} then hold for each server apart.
      *
-     * <p>Before {@link io.operatorlib.Defaults#V0_6}, and with a stated number of workers or polls, two servers that hang take all
+     * <p>With a stated number of workers or polls, two servers that hang take all
      * places. While 16 listings of a server hang despite their interrupt, its further listings fail at once.
      *
      * <pre>{@code
@@ -100,7 +99,7 @@ public final class ExternalSystem<S, T> {
      * Leaves the objects of these resources in the system when the resource is deleted. A later resource with the same owner key finds
      * them again. The predicate also ends a deletion that has begun.
      *
-     * <p>With {@link io.operatorlib.Defaults#V0_6} or later, a system needs this call if one of its kinds {@linkplain ExternalKind#holdsData holds data}.
+     * <p>A system needs this call if one of its kinds {@linkplain ExternalKind#holdsData holds data}.
      * {@code keptIf(resource -> true)} always keeps the objects, and {@code keptIf(resource -> false)} deletes them with their resource, also with
      * {@code kubectl delete --cascade=orphan}.
      */

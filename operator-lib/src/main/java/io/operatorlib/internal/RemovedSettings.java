@@ -26,12 +26,14 @@ public final class RemovedSettings {
         String value = System.getenv().getOrDefault(VARIABLE, "");
         if (!value.isBlank()) {
             boolean keptJavaNames = value.contains("765abb2c") || value.contains("7fe6d63");
-            throw new IllegalStateException(describe("the variable", VARIABLE, value) + (keptJavaNames ? JAVA_NAMES : ""));
+            throw new IllegalStateException(
+                    describe("the variable", VARIABLE, value) + (keptJavaNames ? JAVA_NAMES : ""));
         }
     }
 
     /** The message for a setting that has been found, where {@code sort} is for example {@code the property}. */
     public static String describe(String sort, String name, String value) {
-        return sort + " " + name + " is set to \"" + value + "\", but operator-lib has only one set of rules. " + CHANGELOG + sort;
+        return sort + " " + name + " is set to \"" + value + "\", but operator-lib has only one set of rules. "
+                + CHANGELOG + sort;
     }
 }

@@ -108,8 +108,7 @@ public final class ServedOperator implements RunningOperator {
                         kube,
                         threads,
                         settings.crds(),
-                        answers -> WebhookServer.start(
-                                new InetSocketAddress(host, conversion.port()), answers, true)));
+                        answers -> WebhookServer.start(new InetSocketAddress(host, conversion.port()), answers, true)));
         var access = new AccessCheck(
                 kube, scheduler, settings.permissions(), settings.namespaces(), settings.skipsForbidden());
         var served = new ServedOperator(

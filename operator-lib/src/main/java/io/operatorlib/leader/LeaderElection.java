@@ -38,7 +38,7 @@ public final class LeaderElection {
     private final String identity;
     private final boolean exclusive;
 
-    public LeaderElection(
+    private LeaderElection(
             String name, String namespace, Duration duration, Duration retry, String identity, boolean exclusive) {
         if (name.isBlank()) {
             throw new IllegalArgumentException("a lease needs a name");

@@ -2,13 +2,13 @@ package io.operatorlib.internal.access;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.engine.caches.SelectedNamespaces;
-import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -43,6 +43,8 @@ import org.slf4j.Logger;
  * is done for it.
  */
 public final class CleanupAccess {
+    private static final KindRef NAMESPACES = BuiltInKinds.of(V1Namespace.class);
+
     /** The finalizer, and the label whose value is the installation's name. */
     public static final String NAME = "operatorlib.io/cleanup";
 
@@ -104,7 +106,7 @@ public final class CleanupAccess {
         var unwatched = new ArrayList<String>();
         for (String namespace : settings.namespaces()) {
             if (mayWatch(namespace)) {
-                var query = ListQuery.all(SelectedNamespaces.KIND).where("metadata.name=" + namespace);
+                var query = ListQuery.all(NAMESPACES).where("metadata.name=" + namespace);
                 var informer = new Informer(client, scheduler, query, List.of(this::changed));
                 informers.add(informer);
                 informer.start();
@@ -183,7 +185,7 @@ public final class CleanupAccess {
         return Json.objects(binding, "subjects").stream()
                 .map(subject -> Json.text(subject, "namespace"))
                 .filter(own -> !own.isEmpty())
-                .flatMap(own -> client.find(SelectedNamespaces.KIND, new ResourceKey("", own)).stream())
+                .flatMap(own -> client.find(NAMESPACES, new ResourceKey("", own)).stream())
                 .anyMatch(own -> !Json.deleting(own));
     }
 

@@ -16,9 +16,9 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermission.Need;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.Watch;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.schema.CrdManifest;
@@ -136,7 +136,9 @@ public final class RequiredPermissions {
             }
         }
         for (AdmissionWebhook<?> webhook : webhooks) {
-            settingsOf(webhook).lookups().forEach(lookup -> require(KindRef.of(lookup.selection()), "", List.of("get")));
+            settingsOf(webhook)
+                    .lookups()
+                    .forEach(lookup -> require(KindRef.of(lookup.selection()), "", List.of("get")));
         }
     }
 

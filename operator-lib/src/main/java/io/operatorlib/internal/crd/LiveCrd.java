@@ -3,8 +3,8 @@ package io.operatorlib.internal.crd;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdInternals;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefinitionDiff;
@@ -102,12 +102,13 @@ public record LiveCrd(JsonObject json) {
                 && desired.revision() != SchemaRevision.NONE
                 && manifest().revision() == desired.revision()
                 && (accepted == desired.revision() || !hasSchemasOfItsRevision());
-        return new CrdInternals(desired.adaptTo(manifest())).findChangesSince(json).stream()
-                .map(change -> change.excuseIf(restores && change.isNarrowing()))
-                .map(change -> change.excuseIf(desired.hasComputedStatus()
-                        && change.category() == SchemaChange.Category.LOST_IN_HUB
-                        && DroppedFields.STATUS.covers(change.path())))
-                .toList();
+        return new CrdInternals(desired.adaptTo(manifest()))
+                .findChangesSince(json).stream()
+                        .map(change -> change.excuseIf(restores && change.isNarrowing()))
+                        .map(change -> change.excuseIf(desired.hasComputedStatus()
+                                && change.category() == SchemaChange.Category.LOST_IN_HUB
+                                && DroppedFields.STATUS.covers(change.path())))
+                        .toList();
     }
 
     /** False after a tool has applied a CRD without annotations, which leaves the former revision in place. */

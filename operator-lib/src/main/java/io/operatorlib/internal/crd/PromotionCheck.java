@@ -39,7 +39,8 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
             return;
         }
         try {
-            List<String> failures = new CrdInternals(crd).toHub().map(this::convertAll).orElseGet(this::listInHub);
+            List<String> failures =
+                    new CrdInternals(crd).toHub().map(this::convertAll).orElseGet(this::listInHub);
             if (!failures.isEmpty()) {
                 throw new CrdException("the CRD " + crd.name() + " keeps its storage version " + live.storage()
                         + ", because these resources cannot be read in " + hub + ":\n  " + String.join("\n  ", failures)
@@ -83,7 +84,11 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
                 && Stream.of("service", "url")
                         .allMatch(key -> Json.equal(
                                 Json.at(live.conversion(), "webhook", "clientConfig", key),
-                                Json.at(new CrdInternals(crd).manifest().conversion(), "webhook", "clientConfig", key)));
+                                Json.at(
+                                        new CrdInternals(crd).manifest().conversion(),
+                                        "webhook",
+                                        "clientConfig",
+                                        key)));
         try {
             if (sameWebhook && live.serves(crd.kind().version())) {
                 list(crd.kind().version(), resource -> {});

@@ -43,8 +43,7 @@ public record ResourcePages(KubeClient client, Crd crd, String version) {
     private JsonObject request(String token) {
         Kind<?, ?> hub = crd.kind();
         var kind = new KindRef(hub.group(), version, hub.kind(), hub.plural(), hub.namespaced());
-        var first =
-                ApiRequest.of(ApiRequest.Method.GET, kind.collection("")).with("limit", String.valueOf(SIZE));
+        var first = ApiRequest.of(ApiRequest.Method.GET, kind.collection("")).with("limit", String.valueOf(SIZE));
         return client.send(token.isEmpty() ? first : first.with("continue", token));
     }
 }

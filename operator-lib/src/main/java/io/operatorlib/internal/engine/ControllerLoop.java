@@ -4,15 +4,15 @@ import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.ImperativeReconciler;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.SafeTrace;
-import io.operatorlib.internal.engine.caches.CacheAccess;
+import io.operatorlib.internal.engine.caches.EngineCaches;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.ImperativeReconciler;
 import io.operatorlib.internal.engine.monitor.Explanations;
 import io.operatorlib.internal.engine.monitor.HangReporter;
 import io.operatorlib.internal.engine.monitor.LoopLog;
@@ -21,9 +21,10 @@ import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
 import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.records.RecordTexts;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.DroppedValues;
-import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.queue.WorkQueue;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
 import java.time.Duration;
@@ -124,7 +125,7 @@ final class ControllerLoop<S, T> {
         reconciler.heldSecrets().follow();
         context.namespaces.follow(namespace -> events.selectionChanged(context.caches, namespace));
         if (controller.reconciler() instanceof ImperativeReconciler<S, T> imperative) {
-            imperative.attach(new CacheAccess(context.caches, context.codec));
+            imperative.attach(new EngineCaches(context.caches, context.codec));
         }
     }
 
@@ -339,7 +340,7 @@ final class ControllerLoop<S, T> {
             return ReconcileResult.of(new End.Failed(attempt.overdue()));
         } catch (RuntimeException e) {
             log.engineFailed(attempt.key(), e);
-            return ReconcileResult.of(new End.Failed(Failure.of("Reconcile", e)));
+            return ReconcileResult.of(new End.Failed(Failure.of(StepName.of("Reconcile"), e)));
         }
     }
 

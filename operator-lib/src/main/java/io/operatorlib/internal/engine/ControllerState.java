@@ -2,8 +2,9 @@ package io.operatorlib.internal.engine;
 
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
@@ -48,18 +49,11 @@ final class ControllerState<S, T> {
                 context.caches,
                 context.visible(KindRef.of(controller.kind())),
                 context.client,
-                context.scheduler,
-                context.settings.rules());
+                context.scheduler);
         Kind<S, T> kind = controller.kind();
         this.writeTurns = new WriteTurns(controller.workers(), turnHasCome);
         this.systems = new ManagedSystems<>(
-                controller,
-                context::pacer,
-                writeTurns,
-                context.scheduler,
-                observer,
-                context.listCleanups(kind),
-                context.settings.rules());
+                controller, context::pacer, writeTurns, context.scheduler, observer, context.listCleanups(kind));
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,
@@ -69,13 +63,9 @@ final class ControllerState<S, T> {
                 causing(externalStateChanged),
                 causing(sameAfterAction),
                 new PollMonitor(
-                        controller,
-                        context.meters,
-                        context.settings.has(kind, EngineSettings.Flag.EXPECTS_FAILED_POLLS),
-                        context.settings.rules()),
+                        controller, context.meters, context.settings.has(kind, KindOptions.Flag.EXPECTS_FAILED_POLLS)),
                 Optional.of(context.settings.of(kind).backoff()).filter(any -> context.settings.requiresPolls(kind)),
-                context.placesOfPolls(controller),
-                context.settings.rules());
+                context.placesOfPolls(controller));
         observer.followReads(poller::inputChanged);
         this.pendingWrites = new PendingWrites(context.caches);
         this.gauges = new ResourceGauges<>(controller.gauges(), context.meters);

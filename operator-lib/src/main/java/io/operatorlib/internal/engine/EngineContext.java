@@ -6,14 +6,14 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.cache.Informer;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.caches.CacheReadiness;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.InstalledCrds;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.events.EventRecorder;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
@@ -58,11 +58,9 @@ final class EngineContext {
     /** For the applies that a plan sends together. */
     final ReusedThreads applyThreads;
 
-    /** Under the former rules only applies are counted there, and they have no limit. */
     final ThreadCeiling ceiling;
 
-    /** Empty under the rules by which a waiting call keeps its place. */
-    final Optional<ApiServerLoad> apiServer;
+    final ApiServerLoad apiServer;
 
     final MeterRegistry meters;
     final Tracing tracing;
@@ -106,10 +104,9 @@ final class EngineContext {
         this.meters = environment.meterRegistry();
         this.tracing = environment.tracing();
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
-        boolean overflows = settings.rules().releasesPlacesOfWaitingCalls();
-        this.ceiling = new ThreadCeiling(overflows ? ThreadCeiling.THREADS : Integer.MAX_VALUE);
-        this.apiServer = overflows ? Optional.of(new ApiServerLoad(unfenced, scheduler)) : Optional.empty();
-        this.fenced = new FencedKubeApi(apiServer.isPresent() ? apiServer.get() : unfenced, scheduler);
+        this.ceiling = new ThreadCeiling(ThreadCeiling.THREADS);
+        this.apiServer = new ApiServerLoad(unfenced, scheduler);
+        this.fenced = new FencedKubeApi(apiServer, scheduler);
         this.ownCrds = ownCrds;
         this.installed = new InstalledCrds(unfenced, scheduler, ownCrds.crds());
         this.holds = new ResourceHolds(unfenced, ownCrds, installed);
@@ -148,24 +145,17 @@ final class EngineContext {
     }
 
     PlaceRules placesOfWorkers(Declarations<?, ?> controller) {
-        return new PlaceRules(
-                controller.workers(),
-                findOverflow(controller).filter(any -> !controller.limitsWorkers()),
-                settings.rules().toleratesBlockingCalls());
+        return choosePlaces(controller, controller.workerLimit(), Declarations.WORKERS);
     }
 
     PlaceRules placesOfPolls(Declarations<?, ?> controller) {
-        return controller
-                .findPollLimit()
-                .map(limit -> new PlaceRules(limit, Optional.empty(), /* toleratesBlocking= */ true))
-                .orElseGet(() -> new PlaceRules(
-                        ExternalStatePoller.PLACES,
-                        findOverflow(controller),
-                        settings.rules().toleratesBlockingCalls()));
+        return choosePlaces(controller, controller.pollLimit(), ExternalStatePoller.PLACES);
     }
 
-    private Optional<PlaceRules.Overflow> findOverflow(Declarations<?, ?> controller) {
-        return apiServer.map(load -> new PlaceRules.Overflow(ceiling, load, KindRef.of(controller.kind())));
+    /** A limit that the author has stated also counts the calls that wait. */
+    private PlaceRules choosePlaces(Declarations<?, ?> controller, Optional<Integer> stated, int usual) {
+        var overflow = new PlaceRules.Overflow(ceiling, apiServer, KindRef.of(controller.kind()));
+        return new PlaceRules(stated.orElse(usual), stated.isPresent() ? Optional.empty() : Optional.of(overflow));
     }
 
     /** The resources of a kind that its controllers may see. */

@@ -3,15 +3,15 @@ package io.operatorlib.internal.engine;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
-import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.FormerBehavior;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.ImperativeReconciler;
+import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.attempt.Failure;
-import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
@@ -21,9 +21,6 @@ import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.crds.migration.PreservedValues;
 import io.operatorlib.internal.engine.credentials.HeldSecrets;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.ImperativeReconciler;
-import io.operatorlib.internal.engine.inference.Inference;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.VerifiedApplies;
 import io.operatorlib.internal.engine.observe.Gaps;
@@ -39,7 +36,7 @@ import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadInspector;
-import io.operatorlib.internal.queue.Shares;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -56,20 +53,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Flow.</b> Check that the caches show our own writes → observe → call the reconciler for a plan → carry out its
  * steps → write the status → write Events. {@link #reconcile} has these stages. A <em>guard</em> ends the reconcile before its
- * plan, and the guards are applied in this order:
- *
- * <ol>
- *   <li>The operator may not watch the resource's namespace.
- *   <li>The reconciler reads and writes by itself, so it is only called.
- *   <li>The installed CRD allows no write of the kind.
- *   <li>The caches do not show our own writes yet.
- *   <li>The resource has left this shard.
- *   <li>The last reconciles have only repeated their writes, so this one is delayed.
- *   <li>The observation has failed, preserved values had to be moved first, or the resource is gone.
- *   <li>The resource is held back because of its CRD.
- *   <li>The last attempt has exceeded its deadline, and that is reported first.
- *   <li>The Secrets that a cleanup needs could not be kept, or a listing of external objects is about to arrive.
- * </ol>
+ * plan, always by throwing {@link EndedEarly}. Each stage lists its guards in the order in which it applies them.
  *
  * <p><b>Guarantees.</b> No plan is based on a state older than our own writes. A reconciler that throws affects only
  * its own key. The status shows the outcome, also if there was no plan. Where it cannot, a failure is a Warning Event.
@@ -87,7 +71,8 @@ final class KeyReconciler<S, T> {
     /** The end of a listing starts the next reconcile, unless the resource is failing. */
     private static final Duration LISTING_RECHECK = Duration.ofSeconds(10);
 
-    private static final String OBSERVE = "Observe";
+    private static final StepName OWN_WRITES = StepName.of("Look up own writes");
+    private static final StepName OBSERVE = StepName.of("Observe");
 
     private final Kind<S, T> kind;
     private final String name;
@@ -114,7 +99,7 @@ final class KeyReconciler<S, T> {
         if (scheduler instanceof StepListener listener) {
             listener.controllerBuilt(kind.kind(), context.settings.of(kind).readyDespite());
         }
-        boolean shortcuts = !context.settings.has(kind, EngineSettings.Flag.NO_SHORTCUTS);
+        boolean shortcuts = !context.settings.has(kind, KindOptions.Flag.NO_SHORTCUTS);
         // no event tells of a change of an object that is looked up
         this.skipsUnreadChanges = shortcuts && controller.lookups().isEmpty();
         this.workloads =
@@ -125,13 +110,12 @@ final class KeyReconciler<S, T> {
                 state.pendingWrites,
                 state.repeatedWrites,
                 context.managers,
-                context.applier(controller),
-                context.settings.rules());
+                context.applier(controller));
         this.answers = context.settings.requiresPolls(kind) ? MissingAnswers.of(controller) : MissingAnswers.IGNORED;
         this.heldSecrets = new HeldSecrets<>(controller, context.caches, context.codec, writer, scheduler);
         this.preserved = new PreservedValues(writer, context.installed);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
-        var form = new StatusForm(kind, context.settings.has(kind, EngineSettings.Flag.PLAIN_STATUS));
+        var form = new StatusForm(kind, context.settings.has(kind, KindOptions.Flag.PLAIN_STATUS));
         this.executor = createExecutor(controller, form, context, writer, verified, state.poller);
         this.status = new StatusWriter<>(
                 controller,
@@ -151,8 +135,7 @@ final class KeyReconciler<S, T> {
             Writer writer,
             VerifiedApplies verified,
             ActionListener listener) {
-        boolean infers = context.settings.rules().infersFromPlans();
-        boolean explicit = context.settings.has(controller.kind(), EngineSettings.Flag.EXPLICIT_REMOVAL);
+
         var memory = new Memory(controller.kind(), form, writer);
         var objects = new ObjectWriter(controller, context.codec, context.caches, writer, memory);
         return new PlanExecutor<>(
@@ -161,14 +144,10 @@ final class KeyReconciler<S, T> {
                 listener,
                 context.scheduler,
                 context.applyThreads,
-                context.ceiling,
-                infers
-                        ? Optional.of(new Inference<>(controller, explicit, context.settings.beforeDeletion()::of))
-                        : Optional.empty(),
-                explicit || !infers);
+                context.ceiling);
     }
 
-    /** Carries the result of a stage that has no observation or no plan to pass on. */
+    /** Carries the result of a reconcile that a guard has ended. */
     private static final class EndedEarly extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -178,19 +157,17 @@ final class KeyReconciler<S, T> {
             super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
             this.result = result;
         }
+
+        EndedEarly(End end) {
+            this(ReconcileResult.of(end));
+        }
     }
 
     ReconcileResult reconcile(ReconcileAttempt attempt) throws InterruptedException {
-        Optional<ReconcileResult> early = guardObservation(attempt);
-        if (early.isPresent()) {
-            return early.get();
-        }
         try {
+            guardObservation(attempt);
             Snapshot<S, T> from = observe(attempt);
-            early = guardPlan(attempt, from);
-            if (early.isPresent()) {
-                return early.get();
-            }
+            guardPlan(attempt, from);
             Plan<T> plan = callForPlan(attempt, from, chooseFunction(attempt, from));
             PlanExecutor.Executed executed = executor.execute(attempt, from, plan);
             verified.endPlan(from.key());
@@ -205,42 +182,60 @@ final class KeyReconciler<S, T> {
         }
     }
 
-    /** The guards 1 to 6. Returns empty if the resource can be observed. */
-    private Optional<ReconcileResult> guardObservation(ReconcileAttempt attempt) throws InterruptedException {
+    /**
+     * Ends a reconcile that must not observe its resource now.
+     *
+     * <ol>
+     *   <li>The operator may not watch the resource's namespace.
+     *   <li>The reconciler reads and writes by itself, so it is only called.
+     *   <li>The installed CRD allows no write of the kind.
+     *   <li>The caches do not show our own writes yet.
+     *   <li>The resource has left this shard.
+     *   <li>The last reconciles have only repeated their writes, so this one is delayed.
+     * </ol>
+     */
+    private void guardObservation(ReconcileAttempt attempt) throws EndedEarly, InterruptedException {
         ResourceKey key = attempt.key();
         if (context.readiness.holdsBack(key.namespace())) {
-            return endWith(new End.Delayed(FORBIDDEN_HOLD));
+            throw new EndedEarly(new End.Delayed(FORBIDDEN_HOLD));
         }
         if (reconciler instanceof ImperativeReconciler<S, T> imperative) {
-            return context.namespaces.contain(key) ? Optional.of(call(imperative, attempt)) : endWith(new End.Gone());
+            throw new EndedEarly(
+                    context.namespaces.contain(key) ? call(imperative, attempt) : ReconcileResult.of(new End.Gone()));
         }
         if (!context.holds.isWritable(state.observer.primary())) {
-            return endWith(new End.Delayed(ResourceHolds.RECHECK));
+            throw new EndedEarly(new End.Delayed(ResourceHolds.RECHECK));
         }
-        attempt.begin("Look up own writes");
+        attempt.begin(OWN_WRITES);
         try {
             state.pendingWrites.resolve(key, context.client, scheduler.nanoTime());
         } catch (ApiException | KubeApi.NoReplyException e) {
-            return Optional.of(readFailed(attempt, e));
+            throw new EndedEarly(readFailed(attempt, e));
         }
         if (!state.pendingWrites.seen(key)) {
-            return endWith(new End.AwaitingWrites());
+            throw new EndedEarly(new End.AwaitingWrites());
         }
         Optional<End> left =
                 context.releases.flatMap(shard -> shard.releaseIfLeft(state.observer.primary(), name, attempt));
         if (left.isPresent()) {
             forget(key);
-            return endWith(left.get());
+            throw new EndedEarly(left.get());
         }
         Duration delay = state.repeatedWrites.begin(key, scheduler.nanoTime());
-        return delay.isZero() ? Optional.empty() : endWith(new End.Delayed(delay));
+        if (!delay.isZero()) {
+            throw new EndedEarly(new End.Delayed(delay));
+        }
     }
 
-    private static Optional<ReconcileResult> endWith(End end) {
-        return Optional.of(ReconcileResult.of(end));
-    }
-
-    /** Observes the resource, with the guards 7 and 8. */
+    /**
+     * Observes the resource, or ends the reconcile.
+     *
+     * <ol>
+     *   <li>The observation has failed, or preserved values had to be moved first.
+     *   <li>The resource is gone.
+     *   <li>The resource is held back because of its CRD.
+     * </ol>
+     */
     private Snapshot<S, T> observe(ReconcileAttempt attempt) throws EndedEarly {
         ResourceKey key = attempt.key();
         attempt.begin(OBSERVE);
@@ -252,13 +247,12 @@ final class KeyReconciler<S, T> {
                     state.outcomes.of(key),
                     state.poller::shown,
                     gaps(key),
-                    seen -> completeObservation(attempt, seen));
-            snapshot.flatMap(from -> state.observer.incompleteReads().checkSpec(kind, from.object()))
-                    .ifPresent(problem -> attempt.warn("ValuesNotRead", problem));
+                    seen -> workloads.addTo(seen, attempt::repeatAfter));
+            snapshot.ifPresent(from -> state.observer.incompleteReads().checkSpec(kind, from.object()));
             held = snapshot.flatMap(from -> context.holds.beforePlan(state.observer.primary(), from.object()));
             // a move would count as the user's edit that ends a hold
             if (held.isEmpty() && snapshot.isPresent() && movePreservedValues(attempt, snapshot.get())) {
-                throw new EndedEarly(ReconcileResult.of(new End.Stale("preserved values were moved to the hub")));
+                throw new EndedEarly(new End.Stale("preserved values were moved to the hub"));
             }
         } catch (StaleObservationException e) {
             throw new EndedEarly(endAsStale(e));
@@ -269,7 +263,7 @@ final class KeyReconciler<S, T> {
         }
         if (snapshot.isEmpty()) {
             forget(key);
-            throw new EndedEarly(ReconcileResult.of(new End.Gone()));
+            throw new EndedEarly(new End.Gone());
         }
         Snapshot<S, T> from = snapshot.get();
         if (!from.gaps().namespaces().isEmpty()) {
@@ -301,36 +295,38 @@ final class KeyReconciler<S, T> {
     }
 
     private Gaps gaps(ResourceKey key) {
-        boolean local = !key.namespace().isEmpty() && context.settings.has(kind, EngineSettings.Flag.WITHIN_NAMESPACE);
-        boolean ignoresOthers = local || context.settings.rules().keeps(FormerBehavior.SKIPPED_NAMESPACES_LOOK_EMPTY);
-        return state.observer.gaps(key, () -> ignoresOthers ? List.of() : context.readiness.heldBack());
+        boolean local = !key.namespace().isEmpty() && context.settings.has(kind, KindOptions.Flag.WITHIN_NAMESPACE);
+        return state.observer.gaps(key, () -> local ? List.of() : context.readiness.heldBack());
     }
 
-    private void completeObservation(ReconcileAttempt attempt, Observed.Builder<S, T> seen) {
-        workloads.addTo(seen, attempt::repeatAfter);
-        if (executor.runsAsStated(() -> seen.build().deleting())) {
-            seen.defaults(context.settings.rules().forStatedPlans());
-        }
-    }
-
-    /** The guards 9 and 10. Returns empty if a plan can be made. */
-    private Optional<ReconcileResult> guardPlan(ReconcileAttempt attempt, Snapshot<S, T> from) {
+    /**
+     * Ends a reconcile that must not plan now.
+     *
+     * <ol>
+     *   <li>The last attempt has exceeded its deadline, and that is reported first.
+     *   <li>The Secrets that a cleanup needs could not be kept.
+     *   <li>A listing of external objects is about to arrive.
+     * </ol>
+     */
+    private void guardPlan(ReconcileAttempt attempt, Snapshot<S, T> from) throws EndedEarly {
         // The attempt that took too long could not report this itself. If the report fails now, the plan is made
         // all the same, and its outcome is reported.
         if (from.seen().lastOutcome() instanceof Outcome.Failed failed
-                && failed.reason().equals(Failure.DEADLINE)
+                && failed.cause() == Outcome.Cause.DEADLINE_EXCEEDED
                 && report(attempt, failed) == StatusWriter.Report.WRITTEN) {
-            return Optional.of(ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS));
+            throw new EndedEarly(ReconcileResult.of(new End.AwaitingWrites()).withEffect(StatusWriter.STATUS));
         }
         try {
             heldSecrets.hold(attempt, from.seen());
-            return awaitsListing(from) ? endWith(new End.Delayed(LISTING_RECHECK)) : Optional.empty();
+            if (awaitsListing(from)) {
+                throw new EndedEarly(new End.Delayed(LISTING_RECHECK));
+            }
         } catch (StaleObservationException | LeadershipLostException e) {
-            return Optional.of(endAsStale(e));
+            throw new EndedEarly(endAsStale(e));
         } catch (ApiException | KubeApi.NoReplyException e) {
-            return Optional.of(readFailed(attempt, e));
+            throw new EndedEarly(readFailed(attempt, e));
         } catch (RuntimeException e) {
-            return Optional.of(withoutPlan(attempt, Failure.of(attempt.step(), e))); // the author's keptIf has thrown
+            throw new EndedEarly(withoutPlan(attempt, Failure.of(attempt.step(), e))); // the author's keptIf has thrown
         }
     }
 
@@ -364,32 +360,31 @@ final class KeyReconciler<S, T> {
     /** Calls the author's function, and returns its plan in the form that the executor carries out. */
     private Plan<T> callForPlan(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
             throws EndedEarly {
-        attempt.begin(Failure.PLAN);
+        attempt.begin(StepName.PLAN);
         @Nullable Plan<T> plan;
-        boolean awaitsTurn = false;
+
         try {
             plan = function.reconcile(from.seen());
             if (plan != null && !executor.skipsCleanup(function)) {
-                plan = state.systems.expand(plan, from).orElse(null);
-                awaitsTurn = plan == null;
+                plan = state.systems.expand(plan, from);
             }
         } catch (Exception | Error e) {
             if (from.findFailedRead().isEmpty()) {
                 scheduler.caught("the reconciler of " + from.seen().kind().kind() + " " + attempt.key(), e);
-                throw new EndedEarly(withoutPlan(attempt, Failure.of(Failure.PLAN, e)));
+                throw new EndedEarly(withoutPlan(attempt, Failure.of(StepName.PLAN, e)));
             }
             plan = null;
         }
-        if (awaitsTurn) {
-            throw new EndedEarly(ReconcileResult.of(new End.Delayed(Shares.RECHECK)));
-        }
+
         Optional<RuntimeException> undecodable = from.findFailedRead();
         if (undecodable.isPresent()) {
             throw new EndedEarly(withoutPlan(attempt, Failure.of(OBSERVE, undecodable.get())));
         }
         if (plan == null) {
-            throw new EndedEarly(
-                    withoutPlan(attempt, new Failure(Failure.PLAN, "NoPlan", "the reconciler returned null")));
+            throw new EndedEarly(withoutPlan(
+                    attempt,
+                    Failure.of(
+                            StepName.PLAN, Outcome.Cause.RECONCILER_FAILED, "NoPlan", "the reconciler returned null")));
         }
         return workloads.report(from.key(), plan);
     }
@@ -440,7 +435,7 @@ final class KeyReconciler<S, T> {
 
     private ReconcileResult readFailed(ReconcileAttempt attempt, RuntimeException why) {
         Failure failure = Failure.of(attempt.step(), why);
-        return FailureCauses.of(failure.step(), failure.reason(), failure.message()) == Outcome.Cause.UNAVAILABLE
+        return failure.cause() == Outcome.Cause.UNAVAILABLE
                 ? ReconcileResult.of(new End.Failed(failure))
                 : withoutPlan(attempt, failure);
     }
@@ -497,7 +492,7 @@ final class KeyReconciler<S, T> {
         Optional<Meta> observed = state.observer.meta(attempt.key());
         var unused =
                 state.repeatedWrites.begin(attempt.key(), scheduler.nanoTime()); // not delayed: its writes are unknown
-        attempt.begin(Failure.PLAN);
+        attempt.begin(StepName.PLAN);
         ImperativeReconciler.Answer answer;
         try {
             answer = imperative.run(attempt.key());
@@ -536,9 +531,7 @@ final class KeyReconciler<S, T> {
      * @return whether the status shows it
      */
     boolean reportHang(ReconcileAttempt hanging, ReconcileAttempt reporting) {
-        Failure why = hanging.overdue();
-        var outcome = new Outcome.Failed(why.step(), why.reason(), why.message(), scheduler.now(), 1);
-        return report(reporting, outcome) != StatusWriter.Report.FAILED;
+        return report(reporting, hanging.overdue().toOutcome(scheduler.now(), 1)) != StatusWriter.Report.FAILED;
     }
 
     private void forget(ResourceKey key) {

@@ -6,7 +6,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Children.Read;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.pods.WorkloadSummary;
 import java.util.HashMap;

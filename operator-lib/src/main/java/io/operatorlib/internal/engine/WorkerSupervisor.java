@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine;
 
-import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredHandler;
 import io.operatorlib.internal.engine.monitor.HangReporter;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class WorkerSupervisor {
     /** The shortest deadline of a controller. */
     static Duration shortestDeadline(Declarations<?, ?> controller) {
         return controller.handlers().stream()
-                .map(DeprecatedTypes.RegisteredHandler::deadline)
+                .map(DeclaredHandler::deadline)
                 .reduce(controller.deadline(), (a, b) -> a.compareTo(b) < 0 ? a : b);
     }
 

@@ -351,10 +351,7 @@ final class Workers {
     }
 
     synchronized boolean healthy() {
-        long stuck = rules.toleratesBlocking()
-                ? workers.stream().filter(worker -> worker.stuck).count()
-                : abandoned();
-        return stuck < MOST_ABANDONED;
+        return workers.stream().filter(worker -> worker.stuck).count() < MOST_ABANDONED;
     }
 
     /** The threads that end after a stop. Hanging ones are left out, because they have not reacted to an interrupt. */

@@ -5,16 +5,15 @@
  * <p>The loop is in this package. Its parts are in packages of their own, none of which knows the loop:
  *
  * <ul>
- *   <li>{@code declarations}: what a controller declares
  *   <li>{@code caches} and {@code observe}: what the caches show of a resource
  *   <li>{@code credentials}: the Secrets that cleanups need
  *   <li>{@code crds}: the installed CRDs, and the resources that are held back because of them
  *   <li>{@code attempt}: one reconcile attempt, with its deadline and its result
  *   <li>{@code places}: when a slow reconcile or poll lets the next one begin
- *   <li>{@code plan}: carrying out a plan. It uses {@code markers}, {@code inference}, {@code steps}, {@code objects}, {@code fields},
+ *   <li>{@code plan}: carrying out a plan. It uses {@code steps}, {@code objects},
  *       {@code secrets}, {@code records} and {@code write}, which the manual's page on the architecture explains
  *   <li>{@code status}: merging and writing the status
- *   <li>{@code systems}: turning external objects into polls and actions
+ *   <li>{@code systems}: turning external objects into polls and writes
  *   <li>{@code polls}: polling the state of external systems
  *   <li>{@code monitor}: metrics, log, explanations, and the search for lost resources
  *   <li>{@code events}: the Kubernetes Events that plans emit

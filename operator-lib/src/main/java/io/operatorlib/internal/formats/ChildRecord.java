@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.Remembered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,6 @@
 package io.operatorlib.internal.formats;
 
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.internal.kube.Remembered;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;

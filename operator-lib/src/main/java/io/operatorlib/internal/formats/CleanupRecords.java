@@ -1,7 +1,6 @@
 package io.operatorlib.internal.formats;
 
 import io.operatorlib.Meta;
-import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,7 +1,6 @@
 package io.operatorlib.internal.formats;
 
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.internal.kube.Remembered;
 
 /**
  * The stored format of what a resource remembers about the external objects of one kind that holds data: one remembered value for each

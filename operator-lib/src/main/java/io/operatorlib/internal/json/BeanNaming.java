@@ -19,9 +19,7 @@ final class BeanNaming implements FieldNamingStrategy, ExclusionStrategy {
     @Override
     public List<String> alternateNames(Field field) {
         var property = new BeanProperty(field);
-        return Stream.concat(
-                        Stream.of(field.getName()),
-                        JacksonAnnotations.on(property).texts("JsonAlias").stream())
+        return Stream.concat(Stream.of(field.getName()), JacksonAnnotations.on(property).texts("JsonAlias").stream())
                 .distinct()
                 .filter(name -> !name.equals(property.name())
                         && BeanProperty.of(field.getDeclaringClass()).stream()

@@ -4,7 +4,6 @@ import com.google.common.base.Utf8;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.CommandResult;
-import io.operatorlib.OperatorInternals;
 import io.operatorlib.PodCommand;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
@@ -31,8 +30,7 @@ public final class PodRequests {
     /** What limits the wait for a command. The texts have no time, which would differ between attempts and change the status each time. */
     public enum Limit {
         COMMAND("it did not end within its timeout"),
-        ACTION("it did not end within the deadline of its action"),
-        LEASE("it did not end within the time that was left of the Lease: set its timeout with PodCommand.waitAtMost");
+        ACTION("it did not end within the deadline of its action");
 
         private final String text;
 
@@ -65,7 +63,7 @@ public final class PodRequests {
         body.add("arguments", Json.array(command.arguments()));
         body.addProperty("input", command.input());
         body.addProperty("limit", Limit.COMMAND.name());
-        body.addProperty("limitedByLease", OperatorInternals.isLimitedByLease(command));
+
         return ApiRequest.of(method, PODS.path(command.pod(), "exec"))
                 .with("container", command.container())
                 .with("command", command.arguments().get(0))
@@ -88,11 +86,6 @@ public final class PodRequests {
                         new ResourceKey(path[4], path[6]), request.query().getOrDefault("container", ""), arguments)
                 .input(Json.text(body, "input"))
                 .waitAtMost(request.deadline());
-    }
-
-    /** Tells whether the wait for a command must end with the time that is left of the Lease at its start. */
-    public static boolean isLimitedByLease(ApiRequest command) {
-        return Json.flag(Json.parse(command.body()), "limitedByLease");
     }
 
     /** The command with at most this wait. It remembers the shortest limit for {@link #describeTimeout}. */

@@ -1,8 +1,6 @@
 package io.operatorlib.internal.leader;
 
-import io.operatorlib.internal.json.Durations;
 import io.operatorlib.internal.kube.PodRequests;
-import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.leader.Leadership;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.ApiRequest;
@@ -12,9 +10,7 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * The fence: a Kubernetes client that sends writes only while this process leads. Reads pass at any time. A
@@ -35,13 +31,10 @@ public final class FencedKubeApi implements KubeApi {
     /** The server accepts no shorter timeout, and could hardly reply in less time. */
     private static final Duration LEAST = Duration.ofMillis(1);
 
-    private static final Logger LOG = Loggers.get(FencedKubeApi.class);
-
     private static final int GATEWAY_TIMEOUT = 504;
 
     private final KubeApi api;
     private final @Nullable Scheduler scheduler;
-    private final AtomicBoolean warnedOfTimeout = new AtomicBoolean();
     private volatile @Nullable Leadership leadership;
 
     /** The client of an operator, which sends no writes until {@link #lead} is called. */
@@ -142,25 +135,10 @@ public final class FencedKubeApi implements KubeApi {
         if (!PodRequests.isCommand(request)) {
             return withServerTimeout(left.compareTo(request.deadline()) < 0 ? inTime.within(left) : inTime);
         }
-        if (!PodRequests.isLimitedByLease(request)) {
-            return inTime;
-        }
-        warnOfLongTimeout(request, present);
-        return withServerTimeout(PodRequests.limitWait(inTime, left, PodRequests.Limit.LEASE));
+        return inTime;
     }
 
     private static ApiRequest withServerTimeout(ApiRequest request) {
         return request.with("timeout", request.deadline().toMillis() + "ms");
-    }
-
-    private void warnOfLongTimeout(ApiRequest command, Leadership present) {
-        if (present instanceof LeadershipTerm term
-                && command.deadline().compareTo(term.validity()) > 0
-                && !warnedOfTimeout.getAndSet(true)) {
-            LOG.warn(
-                    "the Lease does not allow the timeout of a command: set it with PodCommand.waitAtMost command=\"{}\" allowed={}",
-                    PodRequests.decodeCommand(command),
-                    Durations.format(term.validity()));
-        }
     }
 }

@@ -10,21 +10,15 @@ final class LeadershipTerm implements Leadership {
     private final Scheduler scheduler;
     private final long term;
     private final String holder;
-    private final Duration validity;
     private volatile long validUntil;
     private volatile boolean closed;
 
-    LeadershipTerm(Scheduler scheduler, long term, String holder, long validUntil, Duration validity) {
-        this.validity = validity;
+    LeadershipTerm(Scheduler scheduler, long term, String holder, long validUntil) {
+
         this.scheduler = scheduler;
         this.term = term;
         this.holder = holder;
         this.validUntil = validUntil;
-    }
-
-    /** The most that {@link #remaining} can be: the time after a renewal. */
-    Duration validity() {
-        return validity;
     }
 
     void renewed(long until) {

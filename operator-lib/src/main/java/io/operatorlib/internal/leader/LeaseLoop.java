@@ -219,7 +219,7 @@ public final class LeaseLoop {
     private void beginIfLeading() {
         if (!stopping && machine.standing() instanceof Leading leading) {
             long until = machine.validUntil().orElseThrow();
-            var term = new LeadershipTerm(scheduler, leading.mine().term(), me, until, election.validity());
+            var term = new LeadershipTerm(scheduler, leading.mine().term(), me, until);
             if (term.leads()) {
                 watch.close();
                 metrics.began();

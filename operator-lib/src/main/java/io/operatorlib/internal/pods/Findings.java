@@ -9,6 +9,9 @@ import java.util.List;
  * @param held the pods that have been adopted after a replacement, and are still {@linkplain HeldPods held}
  */
 public record Findings(List<Finding> all, List<JsonObject> held) {
+    /** The reason of the Event and of the condition that tell what a user has to do for a rollout. */
+    public static final String NEEDS_ACTION = "RolloutNeedsAction";
+
     public static final Findings NONE = new Findings(List.of(), List.of());
 
     /** What a finding means for the rollout. */

@@ -7,9 +7,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.Step;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.steps.Step;
 import java.util.Optional;
 
 /**
@@ -43,7 +43,8 @@ public final class HeldPods {
     public static Step release(JsonObject pod, String resource) {
         return new Step.Patch(
                 new Step.Target(V1Pod.class, Json.key(pod), Json.uid(pod)),
-                patch(pod, ownersBut(pod, resource), JsonNull.INSTANCE).asMap());
+                patch(pod, ownersBut(pod, resource), JsonNull.INSTANCE).asMap(),
+                /* mergesItems= */ false);
     }
 
     private static String replaced(JsonObject pod) {

@@ -3,7 +3,6 @@ package io.operatorlib.internal.pods;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Plan;
-import io.operatorlib.internal.engine.markers.Facts;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,14 +34,15 @@ public final class JobOnClaims {
         this.done = claims.isDone(work);
     }
 
-    public Facts facts() {
+    /** The steps that only follow from what has happened already. */
+    public Plan<Void> planFacts() {
         Decision next = decide();
         // even a finished pod keeps a deleted claim from going, and the plan may be waiting for just that
         boolean hasLostClaims = run.live
                 .flatMap(job -> Revision.readAnnotation(job, CLAIMS))
                 .filter(uids -> !claims.includeAny(uids))
                 .isPresent();
-        return claims.toFacts(next.progress().complete() || hasLostClaims ? next.plan() : claims.preserve(work));
+        return next.progress().complete() || hasLostClaims ? next.plan() : claims.preserve(work);
     }
 
     public Decision decide() {

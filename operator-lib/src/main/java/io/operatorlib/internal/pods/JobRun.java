@@ -7,12 +7,11 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.fields.SpecComparison;
+import io.operatorlib.internal.fields.SpecComparison;
 import io.operatorlib.internal.formats.CleanupRecords;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +39,7 @@ public final class JobRun {
             List.of(Revision.ANNOTATION, Revision.SUBMITTED, JobOnClaims.CLAIMS, PendingMark.ANNOTATION);
 
     private final Observed<?, ?> seen;
-    private final Rules rules;
+
     private final V1Job desired;
     final Revision revision;
     final Optional<? extends KubernetesObject> live;
@@ -50,13 +49,12 @@ public final class JobRun {
     /** Takes the desired Job with its annotation, and the observed one. */
     public JobRun(
             Observed<?, ?> seen,
-            Rules rules,
             UnaryOperator<String> keyOfTopic,
             V1Job desired,
             Revision revision,
             Optional<? extends KubernetesObject> live) {
         this.seen = seen;
-        this.rules = rules;
+
         this.desired = desired;
         this.revision = revision;
         this.live = live;
@@ -142,10 +140,10 @@ public final class JobRun {
         var meta = Codec.SHARED.decode(V1ObjectMeta.class, Codec.SHARED.encode(desired.getMetadata()));
         var all = new TreeMap<>(Objects.requireNonNull(meta.getAnnotations()));
         all.putAll(annotations);
-        if (rules.replacesFailedJobs() && !revision.ofSpec()) {
+        if (!revision.ofSpec()) {
             all.put(Revision.SUBMITTED, Revision.hashSubmitted(desired)); // no comparison would notice a removed field
         }
-        if (isFreshCleanup()) {
+        if (seen.deleting()) {
             all.put(CleanupRecords.ANNOTATION, seen.meta().uid());
         }
         var job = new V1Job().metadata(meta.annotations(all)).spec(spec());
@@ -201,7 +199,7 @@ public final class JobRun {
 
     /** Tells whether a Job has to make way for a new one, and leaves no record. */
     private boolean isSuperseded(KubernetesObject job) {
-        boolean precedesCleanup = isFreshCleanup()
+        boolean precedesCleanup = seen.deleting()
                 && !Revision.readAnnotation(job, CleanupRecords.ANNOTATION)
                         .equals(Optional.of(seen.meta().uid()));
         return !hasSucceeded() && (precedesCleanup || isCorrected(job));
@@ -209,18 +207,13 @@ public final class JobRun {
 
     /** Tells whether a Job has failed, and the plan has another spec for the same text. */
     boolean isCorrected(KubernetesObject job) {
-        return rules.replacesFailedJobs()
-                && !revision.ofSpec()
+        return !revision.ofSpec()
                 && read(job).state() == WorkloadProgress.State.FAILED
                 && !Revision.wasCreatedFrom(job, desired);
     }
 
-    private boolean isFreshCleanup() {
-        return seen.deleting() && rules.startsCleanupsAfresh();
-    }
-
     private boolean hasEarlierRecord() {
-        return isFreshCleanup() && CleanupRecords.isEarlier(success, seen.meta(), seen::remembered);
+        return seen.deleting() && CleanupRecords.isEarlier(success, seen.meta(), seen::remembered);
     }
 
     private boolean hasSucceeded() {

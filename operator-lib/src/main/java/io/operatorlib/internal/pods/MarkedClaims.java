@@ -7,11 +7,9 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.internal.engine.markers.ActionOnClaims;
-import io.operatorlib.internal.engine.markers.Facts;
 import io.operatorlib.internal.formats.ClaimsOfRecord;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.kube.Names;
-import io.operatorlib.internal.kube.Remembered;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -220,8 +218,16 @@ public final class MarkedClaims {
         return plan.remember(ClaimsOfRecord.keyOf(work.record()), entries);
     }
 
-    /** The statement that runs an action once for a text. */
-    public ActionOnClaims planAction(String text, ExternalAction action) {
+    /**
+     * What an action that runs once needs now.
+     *
+     * @param facts the steps that only follow from what has happened already
+     * @param obstacle why the action cannot run yet
+     */
+    public record DueAction(Plan<Void> plan, Plan<Void> facts, Optional<String> obstacle) {}
+
+    /** Plans an action that runs once for a text. */
+    public DueAction planAction(String text, ExternalAction action) {
         var work = new Work(checkText(text), key, text);
         boolean done = isDone(work);
         Plan<Void> known = done ? finish(Plan.withoutStatus(), work) : preserve(work);
@@ -233,7 +239,7 @@ public final class MarkedClaims {
             String run = Remembered.hash(new JsonPrimitive(uids() + text));
             plan = finish(begin(known, work).runOnce(Remembered.hashed("child.mark", key), run, action), work);
         }
-        return new ActionOnClaims(action, key, toFacts(known), plan.steps(), obstacle);
+        return new DueAction(plan, known, obstacle);
     }
 
     /** The key and the UIDs of the claims, with commas between them. */
@@ -262,12 +268,15 @@ public final class MarkedClaims {
         return new PendingMark(key, text, uids);
     }
 
-    Facts toFacts(Plan<?> known) {
-        return new Facts(
-                names.stream()
-                        .map(name -> "the mark " + key + " of the claim " + name)
-                        .toList(),
-                known.steps());
+    public String key() {
+        return key;
+    }
+
+    /** One text for the mark on each claim. */
+    public List<String> describeMarks() {
+        return names.stream()
+                .map(name -> "the mark " + key + " of the claim " + name)
+                .toList();
     }
 
     private String annotation() {

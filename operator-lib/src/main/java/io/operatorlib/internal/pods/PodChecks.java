@@ -2,7 +2,7 @@ package io.operatorlib.internal.pods;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.fields.SpecComparison;
+import io.operatorlib.internal.fields.SpecComparison;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.pods.Findings.Finding;
 import io.operatorlib.internal.pods.Findings.Issue;

@@ -10,8 +10,8 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Children;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -43,8 +43,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Limits.</b> A controller that uses no rollout sends no request. One entry for each inspected workload.
  */
 public final class WorkloadInspector {
-    /** The reason of the Events that tell a user what to do for a rollout. */
-    public static final String NEEDS_ACTION = "RolloutNeedsAction";
 
     private static final String CONDITION = "WorkloadsUpToDate";
     private static final List<Class<? extends KubernetesObject>> TYPES =
@@ -211,11 +209,11 @@ public final class WorkloadInspector {
             return plan;
         }
         List<String> needs = plan.events().stream()
-                .filter(event -> event.reason().equals(NEEDS_ACTION))
+                .filter(event -> event.reason().equals(Findings.NEEDS_ACTION))
                 .map(Plan.Note::message)
                 .toList();
         if (!needs.isEmpty()) {
-            return plan.condition(Condition.of(condition, false, NEEDS_ACTION, String.join("; ", needs)));
+            return plan.condition(Condition.of(condition, false, Findings.NEEDS_ACTION, String.join("; ", needs)));
         }
         return resources.getOrDefault(resource, Map.of()).values().stream()
                 .flatMap(entry -> entry.findings().messages(Issue.UNKNOWN_CLAIMS).stream())

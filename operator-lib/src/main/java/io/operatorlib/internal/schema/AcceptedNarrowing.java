@@ -1,7 +1,7 @@
 package io.operatorlib.internal.schema;
 
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
 
 /**
  * The last revision in which the author of a CRD has accepted a narrower validation. One number is enough for users who skip releases: an

@@ -1,6 +1,6 @@
 package io.operatorlib.internal.schema;
 
-import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.formats.SchemaRevision;
 import java.util.List;
 import java.util.Optional;
 

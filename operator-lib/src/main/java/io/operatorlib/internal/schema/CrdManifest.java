@@ -2,9 +2,9 @@ package io.operatorlib.internal.schema;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.SchemaRevision;
 import java.util.List;
 
 /** What the manifest of a CRD says about its versions. */

@@ -2,8 +2,8 @@ package io.operatorlib.internal.schema;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.CrdChange.Impact;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.SchemaChange.Category;
 import java.util.ArrayList;
 import java.util.List;

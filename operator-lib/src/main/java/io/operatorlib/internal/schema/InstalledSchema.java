@@ -115,7 +115,8 @@ public final class InstalledSchema {
         return field.property().ignored()
                 ? KindSchema.isOwnGeneration(at("status.observedGeneration"))
                 : prunes(field.parent())
-                        && !byPath.containsKey(field.parent() + "." + field.property().name());
+                        && !byPath.containsKey(
+                                field.parent() + "." + field.property().name());
     }
 
     /** The names that fit this schema. */
@@ -201,7 +202,8 @@ public final class InstalledSchema {
     private static List<RenamedField> findRenamedFields(TypeSchemas plain) {
         var renamed = new ArrayList<RenamedField>();
         plain.beans().forEach((path, type) -> {
-            List<String> written = BeanProperty.of(type).stream().map(BeanProperty::name).toList();
+            List<String> written =
+                    BeanProperty.of(type).stream().map(BeanProperty::name).toList();
             BeanProperty.all(type).stream()
                     .filter(property -> !written.contains(property.field().getName())
                             && !property.field().isAnnotationPresent(SerializedName.class)

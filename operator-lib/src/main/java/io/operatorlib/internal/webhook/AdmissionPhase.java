@@ -1,7 +1,7 @@
 package io.operatorlib.internal.webhook;
 
-import static io.operatorlib.admission.AdmissionInternals.settingsOf;
 import static io.operatorlib.admission.AdmissionInternals.selectorOf;
+import static io.operatorlib.admission.AdmissionInternals.settingsOf;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.admission.AdmissionWebhook;

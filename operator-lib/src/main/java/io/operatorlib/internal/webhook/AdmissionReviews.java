@@ -1,7 +1,7 @@
 package io.operatorlib.internal.webhook;
 
-import static io.operatorlib.admission.AdmissionInternals.settingsOf;
 import static io.operatorlib.admission.AdmissionInternals.selectorOf;
+import static io.operatorlib.admission.AdmissionInternals.settingsOf;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -191,7 +191,9 @@ public final class AdmissionReviews {
                                                             : "")));
         }
         try {
-            var validator = isDeletion(request) ? settingsOf(webhook).deletionValidator() : settingsOf(webhook).validator();
+            var validator = isDeletion(request)
+                    ? settingsOf(webhook).deletionValidator()
+                    : settingsOf(webhook).validator();
             return phase == AdmissionPhase.DEFAULT
                     ? mutate(webhook, typed, request)
                     : response(request, result(validator.orElseThrow().apply(typed)));

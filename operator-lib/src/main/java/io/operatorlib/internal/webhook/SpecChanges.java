@@ -3,7 +3,7 @@ package io.operatorlib.internal.webhook;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.fields.LiveOrder;
+import io.operatorlib.internal.fields.LiveOrder;
 import io.operatorlib.internal.json.Json;
 import java.util.ArrayDeque;
 import java.util.Arrays;

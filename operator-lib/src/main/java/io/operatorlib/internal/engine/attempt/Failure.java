@@ -2,27 +2,28 @@ package io.operatorlib.internal.engine.attempt;
 
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.KubeApiException;
+import io.operatorlib.Outcome;
+import io.operatorlib.Outcome.Cause;
 import io.operatorlib.PodClientException;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
 import io.operatorlib.internal.kube.Texts;
 import io.operatorlib.internal.leader.LeaseLimitException;
+import io.operatorlib.internal.steps.StepFailure;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
- * Why a reconcile attempt failed.
+ * Why a reconcile attempt failed, and when it is repeated.
  *
- * @param step the step that failed, as text
- * @param reason one word in CamelCase, as in the reason of a condition
- * @param message for people
  * @param atLeast the least time until the next attempt; the back-off applies where it is longer
  */
-public record Failure(String step, String reason, String message, Duration atLeast) {
-    /** The step that fails where the reconciler itself throws. */
-    public static final String PLAN = "Plan";
+public record Failure(StepFailure what, Duration atLeast) {
 
     /** The reason of a reconcile that took too long. */
     public static final String DEADLINE = "DeadlineExceeded";
@@ -43,28 +44,52 @@ public record Failure(String step, String reason, String message, Duration atLea
     /** The most that a server's Retry-After counts: the server may recover earlier without telling its clients. */
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofMinutes(5);
 
-    private static final String OTHERS = "; also failed: ";
+    /** The reason for a kind whose installed CRD lacks fields. */
+    public static final String CRD_INCOMPLETE = "CrdIncomplete";
 
     /** A failure whose reason is a word; any other text becomes a part of the message. */
-    public Failure {
-        if (!Texts.isReason(reason)) {
-            message = reason.isEmpty() ? message : reason + ": " + message;
-            reason = "Failed";
-        }
+    public static Failure of(StepName step, Cause cause, String reason, String message) {
+        StepFailure what = Texts.isReason(reason)
+                ? new StepFailure(step, cause, reason, message, /* alone= */ true)
+                : new StepFailure(
+                        step, cause, "Failed", reason.isEmpty() ? message : reason + ": " + message, /* alone= */ true);
+        return new Failure(what, Duration.ZERO);
     }
 
-    public Failure(String step, String reason, String message) {
-        this(step, reason, message, Duration.ZERO);
+    /** A resource that cannot be observed until something has changed. */
+    public static Failure ofUndecodable(StepName step, String reason, String message) {
+        return of(step, Cause.UNDECODABLE, reason, message).notBefore(UPON_CHANGE);
     }
 
-    /** A failure that lasts until something observed has changed. */
-    public static Failure untilChanged(String step, String reason, String message) {
-        return new Failure(step, reason, message, UPON_CHANGE);
+    /** A plan that has stopped to wait for a step. */
+    public static Failure ofWait(StepName step, String message) {
+        return of(step, findCause(step, Cause.OTHER), StepFailure.WAITING, message);
+    }
+
+    public StepName step() {
+        return what.step();
+    }
+
+    public Cause cause() {
+        return what.cause();
+    }
+
+    public String reason() {
+        return what.reason();
+    }
+
+    public String message() {
+        return what.message();
     }
 
     /** Tells whether a retry is useless until something observed has changed. */
     public boolean terminal() {
         return atLeast.compareTo(UPON_CHANGE) >= 0;
+    }
+
+    /** What the reconciler and the status get to see of this failure. */
+    public Outcome.Failed toOutcome(Instant since, int times) {
+        return ValueInternals.toOutcome(what, since, times);
     }
 
     /** The first of several failures of one plan. Its message counts the others, and the earliest retry of all applies. */
@@ -73,24 +98,30 @@ public record Failure(String step, String reason, String message, Duration atLea
         if (all.size() == 1) {
             return first;
         }
-        String others = OTHERS + all.get(1).step + " with " + all.get(1).reason
-                + (all.size() > 2 ? ", and " + (all.size() - 2) + " more" : "");
-        Duration atLeast =
-                all.stream().map(Failure::atLeast).min(Duration::compareTo).orElseThrow();
-        return new Failure(first.step, first.reason, first.message + others, atLeast);
+        String others = "; also failed: " + all.get(1).step() + " with "
+                + all.get(1).reason() + (all.size() > 2 ? ", and " + (all.size() - 2) + " more" : "");
+        return new Failure(
+                new StepFailure(
+                        first.step(), first.cause(), first.reason(), first.message() + others, /* alone= */ false),
+                all.stream().map(Failure::atLeast).min(Duration::compareTo).orElseThrow());
     }
 
-    /** Tells whether {@link #first} has made this message from several failures. An outcome keeps only the texts of a failure. */
-    public static boolean countsOthers(String message) {
-        return message.contains(OTHERS);
+    /** The same failure with a longer message. */
+    public Failure append(String more) {
+        return new Failure(new StepFailure(step(), cause(), reason(), message() + more, what.alone()), atLeast);
     }
 
     /** The same failure, to be retried after the back-off alone. */
-    Failure soon() {
-        return new Failure(step, reason, message, Duration.ZERO);
+    public Failure soon() {
+        return notBefore(Duration.ZERO);
     }
 
-    public static Failure of(String step, Throwable why) {
+    private Failure notBefore(Duration time) {
+        return new Failure(what, time);
+    }
+
+    /** The failure of a step that has thrown an exception. */
+    public static Failure of(StepName step, Throwable why) {
         if (why instanceof ActionError wrapped) {
             return of(step, wrapped.error());
         }
@@ -98,7 +129,7 @@ public record Failure(String step, String reason, String message, Duration atLea
             return of(step, cause);
         }
         if (why instanceof ApiException refused && refused.unmergeable()) {
-            return new Failure(step, "Invalid", refused.status(), UPON_CHANGE);
+            return inStep(step, Cause.INVALID, "Invalid", refused.status()).notBefore(UPON_CHANGE);
         }
         if (why instanceof ApiException refused) {
             // an admission webhook can put a sentence there, which the API server repeats in its message
@@ -106,41 +137,80 @@ public record Failure(String step, String reason, String message, Duration atLea
             String said = reason.equals(refused.reason()) || refused.status().contains(refused.reason())
                     ? refused.status()
                     : refused.reason() + ": " + refused.status();
-            return new Failure(step, reason, said, atLeast(refused));
+            return inStep(step, classify(refused, reason), reason, said).notBefore(atLeast(refused));
         }
         if (why instanceof KubeApi.NoReplyException) {
             String message =
                     why.getCause() instanceof LeaseLimitException limit ? text(limit) : "the API server did not answer";
-            return new Failure(step, "NoReply", message);
+            return inStep(step, Cause.UNAVAILABLE, "NoReply", message);
         }
         if (why instanceof PodClientException failed) {
-            return switch (failed.reason()) {
-                case COMMAND_FAILED -> new Failure(step, "CommandFailed", text(why));
-                case REQUEST_REFUSED -> new Failure(step, "RequestRefused", text(why));
-                case RESULT_UNKNOWN -> new Failure(step, "ResultUnknown", text(why));
-                case OUTPUT_TOO_LARGE -> new Failure(step, "OutputTooLarge", text(why));
+            String reason = switch (failed.reason()) {
+                case COMMAND_FAILED -> "CommandFailed";
+                case REQUEST_REFUSED -> "RequestRefused";
+                case RESULT_UNKNOWN -> "ResultUnknown";
+                case OUTPUT_TOO_LARGE -> "OutputTooLarge";
             };
+            return inStep(step, Cause.ACTION_FAILED, reason, text(why));
         }
         if (why instanceof ActionRejectedException refused) {
-            return new Failure(step, refused.reason(), text(refused));
+            return inStep(step, Cause.ACTION_FAILED, refused.reason(), text(refused));
         }
         if (why instanceof UndecodableException unobserved) {
-            return untilChanged(step, unobserved.reason(), text(why));
+            return inStep(step, Cause.UNDECODABLE, unobserved.reason(), text(why))
+                    .notBefore(UPON_CHANGE);
         }
         if (why instanceof IncompleteCrdException) {
-            return new Failure(step, "CrdIncomplete", text(why));
+            return inStep(step, Cause.KIND_NOT_SERVED, CRD_INCOMPLETE, text(why));
         }
         if (why instanceof KindNotServedException) {
-            return new Failure(step, "KindNotServed", text(why));
+            return inStep(step, Cause.KIND_NOT_SERVED, "KindNotServed", text(why));
         }
         if (why instanceof StepRefusedException refused) {
-            return new Failure(step, refused.reason(), text(why));
+            // an action that an incomplete observation holds back has not run, so it has not failed
+            return refused.cause() == Cause.UNDECODABLE
+                    ? of(step, Cause.UNDECODABLE, refused.reason(), text(why))
+                    : inStep(step, refused.cause(), refused.reason(), text(why));
         }
-        return new Failure(step, why.getClass().getSimpleName(), text(why));
+        return inStep(step, Cause.RECONCILER_FAILED, why.getClass().getSimpleName(), text(why));
     }
 
-    static Failure deadline(String step, Duration allowed) {
-        return new Failure(step, DEADLINE, "took longer than " + allowed.toMillis() + " ms");
+    private static Failure inStep(StepName step, Cause ofException, String reason, String message) {
+        return of(step, findCause(step, ofException), reason, message);
+    }
+
+    /** Whatever an action or the reconciler throws is their failure, even a refusal of the API server. */
+    private static Cause findCause(StepName step, Cause otherwise) {
+        return switch (step.type()) {
+            case ACTION -> Cause.ACTION_FAILED;
+            case PLAN -> Cause.RECONCILER_FAILED;
+            default -> otherwise;
+        };
+    }
+
+    /** @param reason the API's, or else one from the status code. A reason that the API server does not use is that of an admission webhook */
+    private static Cause classify(ApiException refused, String reason) {
+        return switch (reason) {
+            case "Invalid" -> refused.immutable() ? Cause.IMMUTABLE : Cause.INVALID;
+            case "BadRequest", "RequestEntityTooLarge" -> Cause.INVALID;
+            case "AlreadyExists" -> Cause.ALREADY_EXISTS;
+            case "Conflict" -> Cause.CONFLICT;
+            case "Unauthorized",
+                    "TooManyRequests",
+                    "InternalError",
+                    "ServiceUnavailable",
+                    "Timeout",
+                    "ServerTimeout",
+                    "Http401",
+                    "Http408",
+                    "Http429" -> Cause.UNAVAILABLE;
+            case "NotFound", "Http404", "MethodNotAllowed" -> Cause.OTHER;
+            default -> !Texts.isReason(refused.reason()) && refused.code() >= 500 ? Cause.UNAVAILABLE : Cause.FORBIDDEN;
+        };
+    }
+
+    static Failure deadline(StepName step, Duration allowed) {
+        return of(step, Cause.DEADLINE_EXCEEDED, DEADLINE, "took longer than " + allowed.toMillis() + " ms");
     }
 
     /**

@@ -35,12 +35,12 @@ public final class LastOutcomes {
         Instant since = now;
         int times = 1;
         if (last.get(key) instanceof Outcome.Failed before
-                && before.step().equals(failure.step())
+                && before.step().equals(failure.step().text())
                 && before.reason().equals(failure.reason())) {
             since = before.since();
             times = Math.min(before.times(), Integer.MAX_VALUE - 1) + 1;
         }
-        var outcome = new Outcome.Failed(failure.step(), failure.reason(), failure.message(), since, times);
+        var outcome = failure.toOutcome(since, times);
         put(key, outcome);
         return outcome;
     }

@@ -2,9 +2,11 @@ package io.operatorlib.internal.engine.attempt;
 
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredPoll;
+import io.operatorlib.Outcome;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.internal.steps.StepName;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,7 +39,8 @@ public record MissingAnswers(List<Class<?>> states) {
         for (Class<?> type : states) {
             if (seen.externalState(type) instanceof ExternalState.Unknown<?> unknown
                     && test.test(new Polled(unknown, seen.whyUnknown(type).orElse(null)))) {
-                return Optional.of(new Failure("Poll " + type.getSimpleName(), reason, unknown.reason()));
+                return Optional.of(Failure.of(
+                        StepName.of("Poll " + type.getSimpleName()), Outcome.Cause.OTHER, reason, unknown.reason()));
             }
         }
         return Optional.empty();

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class ReconcileAttempt {
     private boolean generated;
     private boolean pruningPostponed;
     private State state = State.RUNNING;
-    private String step = "";
+    private StepName step = StepName.of("");
     private Duration allowed;
     private long end;
     private Optional<Duration> repeatAfter = Optional.empty();
@@ -91,12 +92,13 @@ public final class ReconcileAttempt {
     }
 
     /** Notes the step that begins, for status, log and trace. */
-    public void begin(String nextStep) {
+    public void begin(StepName nextStep) {
         synchronized (this) {
             step = nextStep;
         }
-        trace.part(nextStep);
-        announce(nextStep);
+        String text = nextStep.text();
+        trace.part(text);
+        announce(text);
     }
 
     /** Names the following writes of this thread in the reports of a simulation. */
@@ -107,7 +109,7 @@ public final class ReconcileAttempt {
     }
 
     /** The step that is being carried out. */
-    public synchronized String step() {
+    public synchronized StepName step() {
         return step;
     }
 

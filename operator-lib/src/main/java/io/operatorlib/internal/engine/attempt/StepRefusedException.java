@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.attempt;
 
+import io.operatorlib.Outcome.Cause;
+import io.operatorlib.internal.steps.StepFailure;
 import java.util.List;
 import java.util.Set;
 
@@ -38,7 +40,7 @@ public final class StepRefusedException extends RuntimeException {
     public static final String REPLACING = "Replacing";
 
     /** The step cannot be taken back, and one that it depends on is not done. */
-    public static final String WAITING = "Waiting";
+    public static final String WAITING = StepFailure.WAITING;
 
     /** The step cannot be taken back, and the observation may lack objects. */
     public static final String INCOMPLETE = "ObservationIncomplete";
@@ -87,6 +89,18 @@ public final class StepRefusedException extends RuntimeException {
     public boolean heldBack() {
         return Set.of(UNSTABLE, REVERTED, REPLACING, WAITING, INCOMPLETE, IN_DOUBT)
                 .contains(reason);
+    }
+
+    /** The kind of failure that the refusal is. */
+    Cause cause() {
+        return switch (reason) {
+            case NOT_OWNED -> Cause.ALREADY_EXISTS;
+            case OTHER_NAMESPACE, UNSTABLE, SECRET_PROTECTED -> Cause.RECONCILER_FAILED;
+            case REVERTED -> Cause.CONFLICT;
+            case FORBIDDEN -> Cause.FORBIDDEN;
+            case INCOMPLETE -> Cause.UNDECODABLE;
+            default -> Cause.OTHER;
+        };
     }
 
     /** The reason for the condition {@code Reconciled}. */

@@ -12,6 +12,7 @@ import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.Retention;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;

@@ -5,6 +5,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.ChangeHandler;
 import io.operatorlib.internal.cache.Projection;
+import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.Collections;
 import java.util.Map;

@@ -130,7 +130,11 @@ public final class CrdFollower {
                     // the operator goes on writing the names with which it has started, whatever replaces that CRD
                     LiveCrd named = first.orElse(live.get());
                     first = Optional.of(named);
-                    known = check(new CrdInternals(crd).withNamesOf(named.manifest()), () -> new CrdInternals(source.get()).withNamesOf(named.manifest()), live.get(), known);
+                    known = check(
+                            new CrdInternals(crd).withNamesOf(named.manifest()),
+                            () -> new CrdInternals(source.get()).withNamesOf(named.manifest()),
+                            live.get(),
+                            known);
                 }
             } catch (ApiException e) {
                 if (e.code() == 403) {
@@ -195,8 +199,7 @@ public final class CrdFollower {
             return new Known(live.json(), true);
         }
         return new Known(
-                known.needed(),
-                CrdReports.between(known.needed(), live.json()).compatible());
+                known.needed(), CrdReports.between(known.needed(), live.json()).compatible());
     }
 
     /** Restores the CRD, after a pause if it was restored recently. Returns the reason if that is not possible. */

@@ -1,19 +1,21 @@
 package io.operatorlib.internal.engine.crds;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.Outcome;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.KubeApi;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,8 +54,8 @@ public final class ResourceHolds {
     /** How long a resource that is not writable waits for its next turn. */
     public static final Duration RECHECK = Duration.ofSeconds(2);
 
-    private static final String STEP = "Observe";
-    private static final String INCOMPLETE = "CrdIncomplete";
+    private static final StepName STEP = StepName.of("Observe");
+    private static final String INCOMPLETE = Failure.CRD_INCOMPLETE;
 
     /** Deleted resources are not forgotten one by one. Beyond this number, all resources are checked once more. */
     private static final int MOST_PASSED = 100_000;
@@ -103,7 +105,7 @@ public final class ResourceHolds {
         }
         try {
             return findLoss(crd, prepareRewrites(crd, migrating.get()), resource)
-                    .map(text -> new Failure(STEP, INCOMPLETE, text));
+                    .map(text -> Failure.of(STEP, Outcome.Cause.KIND_NOT_SERVED, INCOMPLETE, text));
         } catch (ApiException | KubeApi.NoReplyException e) {
             return Optional.of(Failure.of(STEP, e));
         }

@@ -6,7 +6,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.RequiredPermission;
-import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.json.JavaNames;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -226,7 +226,8 @@ public final class SchemaCheck {
                 .toList();
         if (!lost.isEmpty()) {
             throw new MissingFieldsException("the CRD of " + kind + " has the Java names " + lost
-                    + ", but beans follow Jackson's annotations, so each write would remove these values: " + KEEP_JAVA_NAMES);
+                    + ", but beans follow Jackson's annotations, so each write would remove these values: "
+                    + KEEP_JAVA_NAMES);
         }
     }
 

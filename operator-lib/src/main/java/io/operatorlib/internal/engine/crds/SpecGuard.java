@@ -5,11 +5,12 @@ import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
+import io.operatorlib.internal.steps.StepName;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Under a CRD that the process could not read, a loss is noticed only if the spec was not edited.
  */
 final class SpecGuard {
-    private static final String STEP = "Observe";
+    private static final StepName STEP = StepName.of("Observe");
 
     /** Keeps a message readable if each item of a long list has the field. */
     private static final int MAX_NAMED = 10;
@@ -180,7 +181,7 @@ final class SpecGuard {
     }
 
     private static Failure reportLoss(Held lost) {
-        return Failure.untilChanged(
+        return Failure.ofUndecodable(
                 STEP,
                 Failure.SPEC_PRUNED,
                 name(lost.fields())
@@ -192,7 +193,7 @@ final class SpecGuard {
     private static Optional<Failure> findReportedLoss(JsonObject resource) {
         return findReport(resource, Edit.of(resource))
                 .map(message ->
-                        Failure.untilChanged(STEP, Failure.SPEC_PRUNED, message.replaceFirst("^" + STEP + ": ", "")));
+                        Failure.ofUndecodable(STEP, Failure.SPEC_PRUNED, message.replaceFirst("^" + STEP + ": ", "")));
     }
 
     private static Optional<String> findReport(JsonObject resource, Edit edit) {
@@ -220,7 +221,7 @@ final class SpecGuard {
                 .map(CrdManifest::storage)
                 .filter(stored ->
                         !new CrdManifest(own).versions().contains(stored) && preserved.contains('"' + stored + "\":{"))
-                .map(stored -> Failure.untilChanged(
+                .map(stored -> Failure.ofUndecodable(
                         STEP,
                         Failure.UNKNOWN_FIELDS,
                         "this operator has the schema revision " + revision + ", which lacks the stored version "
@@ -257,7 +258,7 @@ final class SpecGuard {
             return Optional.empty();
         }
         withUnknownFields.put(Json.key(resource), new Held(Edit.of(resource), unknown));
-        return Optional.of(Failure.untilChanged(
+        return Optional.of(Failure.ofUndecodable(
                 STEP,
                 Failure.UNKNOWN_FIELDS,
                 "this operator has the schema revision " + revision + ", which lacks " + name(List.copyOf(unseen))

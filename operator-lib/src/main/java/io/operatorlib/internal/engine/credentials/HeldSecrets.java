@@ -9,13 +9,13 @@ import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.NeededSecret;
+import io.operatorlib.internal.declarations.SecretNeed;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.caches.Caches;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.NeededSecret;
-import io.operatorlib.internal.engine.declarations.SecretNeed;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -26,6 +26,7 @@ import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.queue.DelayQueue;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.Collections;
@@ -89,7 +90,7 @@ public final class HeldSecrets<S, T> {
         for (NeededSecret secret : seen.watched(NeededSecret.class)) {
             var finalizers = new LinkedHashSet<>(secret.finalizers());
             if (!secret.deleting() && finalizers.addAll(findFinalizers(seen.resource(), secret.name()))) {
-                attempt.begin("Patch Secret " + secret.name());
+                attempt.begin(new StepName(StepName.Type.PATCH, "Secret", secret.name()));
                 store(
                         attempt,
                         new ObjectRef(SECRETS, new ResourceKey(seen.meta().namespace(), secret.name())),

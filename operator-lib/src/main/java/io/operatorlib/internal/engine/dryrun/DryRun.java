@@ -1,11 +1,10 @@
 package io.operatorlib.internal.engine.dryrun;
 
 import io.operatorlib.OperatorEnvironment;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,6 @@ public final class DryRun {
     private final List<String> actions = new ArrayList<>();
     private final Set<String> held = new ConcurrentSkipListSet<>();
     private final Engine engine;
-    private final Rules rules;
 
     public DryRun(
             String name,
@@ -40,7 +38,7 @@ public final class DryRun {
             CrdRegistration crds,
             EngineSettings settings,
             OperatorEnvironment environment) {
-        this.rules = settings.rules();
+
         this.api = new DryRunKubeApi(environment.kubeApi());
         List<Declarations<?, ?>> recording = new ArrayList<>();
         for (Declarations<?, ?> controller : controllers) {
@@ -58,7 +56,7 @@ public final class DryRun {
     }
 
     private <S, T> Declarations<S, T> recording(Declarations<S, T> controller) {
-        return controller.withHandler((action, seen, context) -> {
+        return controller.redirectActions((action, seen, context) -> {
             synchronized (actions) {
                 actions.add(seen.kind().kind() + " " + seen.resource().key() + ": " + action);
             }
@@ -80,7 +78,7 @@ public final class DryRun {
     /**
      * Runs the operator once for the argument {@code dry-run}. Many resources may take any time, as long as the run makes progress.
      *
-     * @throws IllegalStateException after the output, if the run is incomplete and the rules make that a failure
+     * @throws IllegalStateException after the output, if the run is incomplete
      */
     public void print(Consumer<String> output) throws InterruptedException {
         var progressed = new AtomicBoolean();
@@ -91,7 +89,7 @@ public final class DryRun {
         } while (!complete && progressed.getAndSet(false));
         boolean unused = engine.stop(STOP);
         output.accept(text(complete));
-        if (!complete && rules.failsIncompleteDryRuns()) {
+        if (!complete) {
             throw new IllegalStateException(
                     "the dry run is incomplete, because no resource was reconciled for " + WITHOUT_PROGRESS.toSeconds()
                             + " seconds: check that the CRDs are installed, that you may list all watched kinds, and that the polls answer");
@@ -107,9 +105,7 @@ public final class DryRun {
         synchronized (actions) {
             actions.forEach(action -> text.append("ACT ").append(action).append('\n'));
         }
-        if (!text.isEmpty() || !complete || rules.alwaysListsHolds()) {
-            held.forEach(hold -> text.append("HOLD ").append(hold).append('\n'));
-        }
+        held.forEach(hold -> text.append("HOLD ").append(hold).append('\n'));
         if (text.isEmpty() && complete) {
             text.append("nothing would be done\n");
         }

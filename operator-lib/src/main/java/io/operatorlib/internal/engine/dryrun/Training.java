@@ -1,6 +1,6 @@
 package io.operatorlib.internal.engine.dryrun;
 
-import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.log.Loggers;
 import java.util.List;
 import org.slf4j.Logger;
@@ -21,7 +21,7 @@ public final class Training {
         }
         LOG.warn("external actions are skipped in this training run");
         return controllers.stream()
-                .<Declarations<?, ?>>map(each -> each.withHandler((action, seen, context) -> {}))
+                .<Declarations<?, ?>>map(each -> each.redirectActions((action, seen, context) -> {}))
                 .toList();
     }
 }

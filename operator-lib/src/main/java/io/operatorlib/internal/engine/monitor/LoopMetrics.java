@@ -12,6 +12,7 @@ import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.queue.Priority;
 import io.operatorlib.internal.queue.QueueMetrics;
 import io.operatorlib.internal.queue.WorkQueue;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,7 +190,7 @@ public final class LoopMetrics implements QueueMetrics {
         if (failure.terminal()) {
             terminal.increment();
         }
-        if (failure.step().equals(Failure.PLAN) && !failure.reason().equals(Failure.DEADLINE)) {
+        if (failure.step().equals(StepName.PLAN) && !failure.reason().equals(Failure.DEADLINE)) {
             panics.increment();
         }
         exposeFailing(failure.reason(), outcomes);

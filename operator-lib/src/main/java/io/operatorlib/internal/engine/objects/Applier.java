@@ -4,19 +4,19 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.fields.AdoptedFields;
-import io.operatorlib.internal.engine.fields.FieldTakeover;
-import io.operatorlib.internal.engine.fields.LiveOrder;
-import io.operatorlib.internal.engine.fields.LiveQuantities;
-import io.operatorlib.internal.engine.fields.RenumberedPorts;
-import io.operatorlib.internal.engine.fields.ReplacedValues;
-import io.operatorlib.internal.engine.fields.ServerSideApplyDiff;
 import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.engine.write.FieldManagers;
 import io.operatorlib.internal.engine.write.NoOpWriteCache;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.UnstableObjects;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.AdoptedFields;
+import io.operatorlib.internal.fields.FieldTakeover;
+import io.operatorlib.internal.fields.LiveOrder;
+import io.operatorlib.internal.fields.LiveQuantities;
+import io.operatorlib.internal.fields.RenumberedPorts;
+import io.operatorlib.internal.fields.ReplacedValues;
+import io.operatorlib.internal.fields.ServerSideApplyDiff;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -145,11 +145,7 @@ final class Applier {
     /** Makes the changes without which the apply would leave something behind, and returns the object after them. */
     private JsonObject prepare(ReconcileAttempt attempt, DesiredObject desired, JsonObject live, Meta resource) {
         var takeover = new FieldTakeover(
-                desired.json(),
-                writer.applier(),
-                writer.managers().operator(),
-                whole(desired, live, resource),
-                writer.rules());
+                desired.json(), writer.applier(), writer.managers().operator(), whole(desired, live, resource));
         if (!takeover.mayBeNeeded(live) && replacement(desired, live).isEmpty()) {
             return live;
         }

@@ -3,17 +3,16 @@ package io.operatorlib.internal.engine.objects;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Job;
-import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.records.Memory;
 import io.operatorlib.internal.engine.status.StatusDocument;
@@ -21,6 +20,7 @@ import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.formats.ChildRecord;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -29,7 +29,6 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.RememberedValues;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -54,11 +53,8 @@ public final class ObjectWriter {
     private final Memory memory;
     private final PlanWarnings warnings;
 
-    /** Whether each plan for a deleted resource is that of a {@link Controller#cleanup}. */
-    private final boolean declaresCleanup;
-
     public ObjectWriter(Declarations<?, ?> controller, Codec codec, Caches caches, Writer writer, Memory memory) {
-        this.declaresCleanup = !controller.cleanups().isEmpty();
+
         this.controller = controller;
         this.codec = codec;
         this.caches = caches;
@@ -66,9 +62,7 @@ public final class ObjectWriter {
         this.memory = memory;
         KindRef primary = KindRef.of(controller.kind());
         this.applier = new Applier(
-                writer,
-                new Owners(
-                        primary, writer.managers(), writer.applier(), key -> mayExist(primary, key), writer.rules()));
+                writer, new Owners(primary, writer.managers(), writer.applier(), key -> mayExist(primary, key)));
         this.warnings = new PlanWarnings(primary);
         this.targets = new StepTargets(controller, caches);
     }
@@ -105,10 +99,8 @@ public final class ObjectWriter {
                                 + " is not known: set its apiVersion and kind, or declare the class with"
                                 + " ModelKind.of(...)"));
         var desired = DesiredObject.of(writer.client().located(kind), ObjectCodec.encode(codec, object), from.meta());
-        if (kind.equals(JOBS)
-                && (declaresCleanup || object instanceof V1Job)
-                && !WorkloadApplier.isJob(object)
-                && markCleanup(desired, from)) {
+        if (kind.equals(JOBS) && !WorkloadApplier.isJob(object) && markCleanup(desired, from)) {
+
             Json.object(desired.json(), "spec").remove("ttlSecondsAfterFinished"); // or its success could go unseen
         }
         return desired;
@@ -187,11 +179,10 @@ public final class ObjectWriter {
         }
     }
 
-    /** Annotates a child that a cleanup makes, and any Job of a declared cleanup. Tells whether the object is one of those. */
+    /** Annotates a child that a cleanup makes, and any Job of a cleanup. Tells whether the object is one of those. */
     public boolean markCleanup(DesiredObject desired, Snapshot<?, ?> from) {
-        boolean marks = (ours(desired.json(), from)
-                        || (declaresCleanup && desired.target().kind().equals(JOBS)))
-                && from.cleanup().getAsBoolean();
+        boolean marks = (ours(desired.json(), from) || desired.target().kind().equals(JOBS))
+                && from.meta().deleting();
         if (marks) {
             desired.markCleanup(from.meta());
         }
@@ -203,8 +194,7 @@ public final class ObjectWriter {
      * would delete it with the resource. A Job is excluded, because one of an earlier resource could pass for the last backup.
      */
     public boolean staysOrphan(ObjectRef target, JsonObject live, Snapshot<?, ?> from) {
-        return declaresCleanup
-                && from.meta().deleting()
+        return from.meta().deleting()
                 && !target.kind().equals(JOBS)
                 && Owners.references(live).isEmpty()
                 && ChildRecord.of(live).stream()
@@ -294,7 +284,7 @@ public final class ObjectWriter {
         if (!ours(desired.json(), from)) {
             return;
         }
-        if (!from.cleanup().getAsBoolean()) {
+        if (!from.meta().deleting()) {
             requireOwner(attempt, from, reconciledBefore(from));
         } else if (!Collections.disjoint(from.meta().finalizers(), List.of("foregroundDeletion", "orphan"))) {
             throw new StepRefusedException(
@@ -316,9 +306,7 @@ public final class ObjectWriter {
         if (from.meta().deleting()) {
             throw new StepRefusedException(
                     StepRefusedException.DELETING,
-                    from.cleanup().getAsBoolean()
-                            ? "the resource is being deleted, so it cannot adopt the existing object: delete that, and the cleanup creates it again"
-                            : "the resource is being deleted, so only its cleanup can create children");
+                    "the resource is being deleted, so it cannot adopt the existing object: delete that, and the cleanup creates it again");
         }
         ObjectRef owner = resource(from);
         boolean shown = caches.of(owner.kind())

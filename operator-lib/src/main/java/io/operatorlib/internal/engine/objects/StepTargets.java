@@ -5,17 +5,14 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Meta;
 import io.operatorlib.ModelKind;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
-import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.engine.attempt.FailureCauses;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.caches.Caches;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.markers.DryRunCreation;
-import io.operatorlib.internal.engine.markers.FinalizerRelease;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells which object a step concerns, and of which kind that is. */
-public final class StepTargets {
+public final class StepTargets implements StepName.Kinds {
     private final Declarations<?, ?> controller;
     private final Caches caches;
     private final Map<Class<?>, KindRef> declared = new HashMap<>();
@@ -41,29 +38,6 @@ public final class StepTargets {
                         .kind()
                         .filter(ModelKind.class::isInstance)
                         .ifPresent(kind -> declared.put(selection.type(), KindRef.of(kind))));
-    }
-
-    /** A short description of a step that is the same in each attempt, for log, status and metrics. */
-    public String describe(Step step) {
-        if (step instanceof Step.Perform perform) {
-            return FinalizerRelease.of(step)
-                    .map(name -> "Release " + name)
-                    .or(() -> DryRunCreation.of(step).map(object -> FailureCauses.DRY_RUN + named(object)))
-                    .orElseGet(() -> FailureCauses.PERFORM + DeprecatedTypes.actionOf(perform));
-        }
-        if (step instanceof Step.Remember remember) {
-            return (remember.value() == null ? "Forget " : "Remember ") + remember.key();
-        }
-        if (step instanceof Step.Prune prune) {
-            return prune.kind() == null ? "Prune" : "Prune " + prune.kind().kind();
-        }
-        Optional<KubernetesObject> object = object(step);
-        if (object.isPresent()) {
-            String verb = step instanceof Step.Create ? "Create " : "Apply ";
-            return (step instanceof Step.Generate ? "Generate " : verb) + named(object.get());
-        }
-        boolean patch = step instanceof Step.Patch || step instanceof Step.PatchItems;
-        return (patch ? "Patch " : "Delete ") + named(observed(step).orElseThrow());
     }
 
     /** All objects that these single steps name. */
@@ -107,43 +81,22 @@ public final class StepTargets {
 
     /** The object that a step builds or keeps. */
     public static Optional<KubernetesObject> object(Step step) {
-        if (step instanceof Step.Create create) {
-            return Optional.of(create.object());
-        }
-        if (step instanceof Step.Apply apply) {
-            return Optional.of(apply.object());
-        }
-        if (step instanceof Step.ApplyWorkload apply) {
-            return Optional.of(apply.object());
-        }
-        if (step instanceof Step.Generate generate) {
-            return Optional.of(generate.secret().template());
-        }
-        return step instanceof Step.Keep keep ? Optional.of(keep.object()) : Optional.empty();
+        return step instanceof Step.OnBuilt built ? Optional.of(built.object()) : Optional.empty();
     }
 
     /** The object that a step patches or deletes. */
     public static Optional<Step.Target> observed(Step step) {
-        if (step instanceof Step.Patch patch) {
-            return Optional.of(patch.target());
-        }
-        if (step instanceof Step.PatchItems patch) {
-            return Optional.of(patch.target());
-        }
-        if (step instanceof Step.Delete delete) {
-            return Optional.of(delete.target());
-        }
-        return step instanceof Step.DeleteWithPropagation delete ? Optional.of(delete.target()) : Optional.empty();
+        return step instanceof Step.OnObserved change ? Optional.of(change.target()) : Optional.empty();
     }
 
-    private String named(KubernetesObject object) {
-        return kind(object).map(KindRef::kind).orElse(object.getClass().getSimpleName()) + " "
-                + object.getMetadata().getName();
+    @Override
+    public String nameKind(KubernetesObject built) {
+        return kind(built).map(KindRef::kind).orElse(built.getClass().getSimpleName());
     }
 
-    private String named(Step.Target target) {
-        return kind(target).map(KindRef::kind).orElse("object") + " "
-                + target.key().name();
+    @Override
+    public String nameKind(Step.Target observed) {
+        return kind(observed).map(KindRef::kind).orElse("object");
     }
 
     /** The kind of the object that a step concerns. */

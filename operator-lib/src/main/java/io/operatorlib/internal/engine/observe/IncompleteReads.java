@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.observe;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
@@ -16,7 +15,6 @@ import org.slf4j.Logger;
 
 /**
  * Finds what an object has and its decoded form lacks: a status that does not fit its type, and {@link UnreadValues} of a spec.
- * With {@link io.operatorlib.Defaults#V0_2} both are only reported, because such programs have always been reconciled.
  */
 public final class IncompleteReads {
     private static final Logger LOG = Loggers.get(IncompleteReads.class);
@@ -25,20 +23,19 @@ public final class IncompleteReads {
     private static final int MOST_NAMED = 10;
 
     private final Codec codec;
-    private final boolean strict;
+
     private final Set<Kind<?, ?>> logged = ConcurrentHashMap.newKeySet();
 
-    IncompleteReads(Codec codec, Rules rules) {
+    IncompleteReads(Codec codec) {
         this.codec = codec;
-        this.strict = rules.refusesIncompleteReads();
     }
 
     /**
-     * Returns a warning if the reconciler would not see all values of a spec.
+     * Checks that the reconciler would see all values of a spec.
      *
-     * @throws UndecodableException instead, with the newer defaults; with any defaults if a whole number does not fit its type
+     * @throws UndecodableException if a value would be lost, or if a whole number does not fit its type
      */
-    public Optional<String> checkSpec(Kind<?, ?> kind, JsonObject resource) {
+    public void checkSpec(Kind<?, ?> kind, JsonObject resource) {
         try {
             codec.checkNumbersInSpec(kind, resource);
         } catch (CodecException e) {
@@ -46,16 +43,13 @@ public final class IncompleteReads {
         }
         List<String> paths = UnreadValues.findInSpec(kind.spec(), resource);
         if (paths.isEmpty()) {
-            return Optional.empty();
+            return;
         }
         String problem =
                 "only Jackson can read " + String.join(", ", paths.subList(0, Math.min(paths.size(), MOST_NAMED)))
                         + (paths.size() > MOST_NAMED ? " and " + (paths.size() - MOST_NAMED) + " more" : "")
                         + " into the operator's classes: add operator-lib-fabric8 to the operator, and declare the kind with Fabric8.kind";
-        if (strict) {
-            throw new UndecodableException(kind.kind() + " " + Json.key(resource), new CodecException("", problem));
-        }
-        return Optional.of(problem);
+        throw new UndecodableException(kind.kind() + " " + Json.key(resource), new CodecException("", problem));
     }
 
     /** The entry of {@link io.operatorlib.Observed#unknown} for an object that was decoded without its status. */
@@ -67,6 +61,6 @@ public final class IncompleteReads {
                     "a status does not fit its type; further ones of this kind are not logged problem=\"{}\"",
                     problem.get());
         }
-        return problem.filter(any -> strict);
+        return problem;
     }
 }

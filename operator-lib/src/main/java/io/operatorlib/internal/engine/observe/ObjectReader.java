@@ -7,13 +7,13 @@ import io.operatorlib.Resource;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
-import io.operatorlib.internal.kube.RememberedValues;
 import java.util.Objects;
 import java.util.function.Supplier;
 

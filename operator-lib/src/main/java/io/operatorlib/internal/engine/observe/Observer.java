@@ -17,14 +17,13 @@ import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredPoll;
+import io.operatorlib.internal.declarations.Lookup;
+import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredPoll;
-import io.operatorlib.internal.engine.declarations.Lookup;
-import io.operatorlib.internal.engine.declarations.Watch;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -50,7 +49,7 @@ public final class Observer<S, T> {
     private final SelectedNamespaces namespaces;
     private final KubeClient client;
     private final Scheduler scheduler;
-    private final Rules rules;
+
     private final UnownedSecrets secrets;
     private final IncompleteReads incompleteReads;
     private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
@@ -63,16 +62,15 @@ public final class Observer<S, T> {
             Caches caches,
             SelectedNamespaces namespaces,
             KubeClient client,
-            Scheduler scheduler,
-            Rules rules) {
-        this.incompleteReads = new IncompleteReads(codec, rules);
+            Scheduler scheduler) {
+        this.incompleteReads = new IncompleteReads(codec);
         this.controller = controller;
         this.reader = new ObjectReader(codec);
         this.caches = caches;
         this.namespaces = namespaces;
         this.client = client;
         this.scheduler = scheduler;
-        this.rules = rules;
+
         this.secrets = new UnownedSecrets(controller, caches, client);
         controller.watches().forEach(each -> watched.add(watching(each)));
     }
@@ -105,7 +103,7 @@ public final class Observer<S, T> {
             missing.all().forEach(seen::unknown);
             more.accept(seen);
             lookUp(seen);
-            return new Snapshot<>(object, seen.build(), children, missing, () -> false);
+            return new Snapshot<>(object, seen.build(), children, missing);
         });
     }
 
@@ -281,7 +279,6 @@ public final class Observer<S, T> {
         Kind<S, T> kind = controller.kind();
         Resource<S, T> resource = reader.resource(kind, stored, object);
         var builder = Observed.of(kind, resource)
-                .defaults(rules.selected())
                 .lastOutcome(lastOutcome)
                 .now(scheduler.now())
                 .nonce(scheduler.random().nextLong());

@@ -6,7 +6,7 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Selection;
-import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.json.Codec;
 import java.util.AbstractMap;
 import java.util.Collections;

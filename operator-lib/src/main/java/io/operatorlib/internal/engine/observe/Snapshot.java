@@ -7,7 +7,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Children;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * One observation of a resource.
@@ -15,13 +14,8 @@ import java.util.function.BooleanSupplier;
  * @param object the resource as the API server sent it
  * @param seen the observation that the reconciler receives
  * @param children the whole owned objects in it
- * @param cleanup tells whether the present step belongs to the cleanup of a deleted resource
  */
-public record Snapshot<S, T>(
-        JsonObject object, Observed<S, T> seen, List<Children<?>> children, Gaps gaps, BooleanSupplier cleanup) {
-    public Snapshot<S, T> withCleanup(BooleanSupplier test) {
-        return new Snapshot<>(object, seen, children, gaps, test);
-    }
+public record Snapshot<S, T>(JsonObject object, Observed<S, T> seen, List<Children<?>> children, Gaps gaps) {
 
     /** Why a child that was read could not be decoded. */
     public Optional<RuntimeException> findFailedRead() {

@@ -10,9 +10,8 @@ import java.util.Optional;
  *
  * @param places how many there are
  * @param overflow empty if a waiting call keeps its place
- * @param toleratesBlocking whether a call that ignores its interrupt is stuck only after {@link CallTimes#STUCK}, and not at once
  */
-public record PlaceRules(int places, Optional<Overflow> overflow, boolean toleratesBlocking) {
+public record PlaceRules(int places, Optional<Overflow> overflow) {
     /**
      * Where a call goes on that gives up its place. All controllers of an operator share the ceiling and the API server.
      *

@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.Step;
 import io.operatorlib.internal.formats.CleanupRecords;
-import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.steps.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +44,7 @@ record ActionRecord(PlanRun<?, ?> run, Step.Remember value) {
     }
 
     private boolean precedesCleanup() {
-        return run.rules().startsCleanupsAfresh()
-                && CleanupRecords.isEarlier(value.key(), run.from().meta(), this::read);
+        return CleanupRecords.isEarlier(value.key(), run.from().meta(), this::read);
     }
 
     private Step.Remember renewal() {

@@ -1,11 +1,10 @@
 package io.operatorlib.internal.engine.plan;
 
-import io.operatorlib.Step;
 import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
-import io.operatorlib.internal.engine.markers.ApplyGroup;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.internal.steps.Step;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,11 +15,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the {@linkplain ApplyGroup groups} of one plan.
+ * Sends the {@linkplain Step.Together groups} of one plan.
  *
  * <p><b>Flow.</b> When the executor reaches the first apply of a group, all are prepared in turn, and those with work left get a thread
  * each, unless the operator is short of threads. The executor then takes their results in the order of the plan, as if it had sent them one by one.
@@ -50,13 +48,13 @@ final class ConcurrentApplies {
      *
      * @return the names of the steps that have changed something
      */
-    List<String> send(List<Step.Apply> group, Function<Step.Apply, Optional<BooleanSupplier>> prepare)
+    List<String> send(Step.Together group, Function<Step.Apply, Optional<BooleanSupplier>> prepare)
             throws InterruptedException {
-        attempt.begin(group.stream().map(targets::describe).collect(Collectors.joining(", ")));
+        attempt.begin(group.name(targets));
         attempt.checkMayWrite();
         var work = new ArrayList<Runnable>();
-        for (Step.Apply step : group) {
-            var apply = new Apply(targets.describe(step));
+        for (Step.Apply step : group.applies()) {
+            var apply = new Apply(step.name(targets).text());
             sent.add(apply);
             apply.run(() -> {
                 prepare.apply(step).ifPresent(write -> work.add(() -> apply.run(write)));

@@ -2,8 +2,10 @@ package io.operatorlib.internal.engine.plan;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
-import io.operatorlib.internal.engine.markers.RolloutSteps;
+import io.operatorlib.internal.engine.secrets.SecretRotation;
 import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.steps.PlanTree;
+import io.operatorlib.internal.steps.Step;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,18 +16,43 @@ import java.util.stream.Stream;
 final class ConflictingSteps {
     private ConflictingSteps() {}
 
+    /** Throws {@link IllegalArgumentException} for such a plan, before any of its steps has run. */
+    static void check(PlanRun<?, ?> run) {
+        PlanTree tree = run.tree();
+        if (run.from().meta().deleting() && !tree.findAll(Step.Prune.class).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a cleanup cannot prune: remove the step, because Kubernetes deletes the children afterwards, or use Plan.delete");
+        }
+        checkMarks(tree);
+        checkRecordsOfMarks(tree);
+        checkRollouts(tree.sequence(), new HashMap<>());
+        checkRecordsOfActions(run);
+        SecretRotation.checkPlan(tree.singles(), run.from().meta());
+    }
+
+    private static void checkRecordsOfActions(PlanRun<?, ?> run) {
+        var keys = new HashSet<String>();
+        for (Step.Action action : run.tree().findAll(Step.Action.class)) {
+            action.record()
+                    .filter(value -> !keys.add(value.key()) || !run.records().claimKey(value.key(), run.from()))
+                    .ifPresent(value -> {
+                        throw new IllegalArgumentException("two runOnce steps have the key " + value.key()
+                                + ": give each action a key of its own, also in different controllers");
+                    });
+        }
+    }
+
     /** Throws {@link IllegalArgumentException} if two steps write one mark. */
-    static void checkMarks(PlanTree tree) {
+    private static void checkMarks(PlanTree tree) {
         var marks = new HashSet<String>();
         // a plan may apply a Job, and wait for it further down
         var jobs = new HashSet<KubernetesObject>();
         Stream.concat(
-                        tree.findAll(Node.Workload.class).stream()
-                                .map(Node.Workload::rollout)
+                        tree.findAll(Step.RollOut.class).stream()
                                 .filter(rollout -> !rollout.facts().marks().isEmpty() && jobs.add(rollout.workload()))
                                 .flatMap(rollout -> rollout.facts().marks().stream()),
-                        tree.findAll(Node.OnClaims.class).stream()
-                                .flatMap(work -> work.statement().facts().marks().stream()))
+                        tree.findAll(Step.PerformOnClaims.class).stream()
+                                .flatMap(work -> work.facts().marks().stream()))
                 .filter(mark -> !marks.add(mark))
                 .findFirst()
                 .ifPresent(mark -> {
@@ -34,32 +61,27 @@ final class ConflictingSteps {
     }
 
     /** Throws {@link IllegalArgumentException} if another step writes the record of an action on claims. */
-    static void checkRecordsOfMarks(PlanTree tree) {
+    private static void checkRecordsOfMarks(PlanTree tree) {
         var keys = new HashSet<String>();
-        tree.findAll(Node.Value.class).forEach(value -> keys.add(value.step().key()));
-        tree.findAll(Node.Action.class).forEach(action -> action.record().ifPresent(value -> keys.add(value.key())));
-        for (Node.OnClaims work : tree.findAll(Node.OnClaims.class)) {
-            if (!keys.add(work.statement().key())) {
-                throw new IllegalArgumentException("runOnceOn and another step have the key "
-                        + work.statement().key() + ": give each action a key of its own, also on different claims");
+        tree.values().forEach(value -> keys.add(value.key()));
+        tree.findAll(Step.Action.class).forEach(action -> action.record().ifPresent(value -> keys.add(value.key())));
+        for (Step.PerformOnClaims work : tree.findAll(Step.PerformOnClaims.class)) {
+            if (!keys.add(work.key())) {
+                throw new IllegalArgumentException("runOnceOn and another step have the key " + work.key()
+                        + ": give each action a key of its own, also on different claims");
             }
         }
     }
 
     /** Throws {@link IllegalArgumentException} for two different rollouts of one workload, unless the plan stops between them. */
-    static void checkRollouts(PlanTree tree) {
-        checkRollouts(tree.nodes(), new HashMap<>());
-    }
-
-    private static void checkRollouts(List<Node> sequence, Map<String, RolloutSteps> earlier) {
-        for (Node node : sequence) {
-            if (node instanceof Node.Workload workload) {
-                RolloutSteps rollout = workload.rollout();
+    private static void checkRollouts(List<Step> sequence, Map<String, Step.RollOut> earlier) {
+        for (Step step : sequence) {
+            if (step instanceof Step.RollOut rollout) {
                 String name = describe(rollout.workload());
-                RolloutSteps other = earlier.put(name, rollout);
+                Step.RollOut other = earlier.put(name, rollout);
                 if (other != null
                         && !(other.workload().equals(rollout.workload())
-                                && other.steps().equals(rollout.steps()))) {
+                                && other.parts().equals(rollout.parts()))) {
                     throw new IllegalArgumentException(
                             "the plan has two different rollouts of " + name
                                     + ", which would alternate without end. Plan the first only while it is needed, as in:"
@@ -68,10 +90,10 @@ final class ConflictingSteps {
                 if (rollout.awaited() && !rollout.complete()) {
                     earlier = new HashMap<>(Map.of(name, rollout));
                 }
-            } else if (node instanceof Node.Wait wait && !wait.ready()) {
+            } else if (step instanceof Step.Wait wait && !wait.ready()) {
                 earlier = new HashMap<>();
-            } else if (node instanceof Node.Independent) {
-                checkRollouts(node.nodes(), earlier);
+            } else if (step instanceof Step.Independent) {
+                checkRollouts(step.parts(), earlier);
             }
         }
     }

@@ -2,18 +2,19 @@ package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.StepName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Stores and removes the finalizers that a controller declares. Those of others are never changed. */
-public final class Finalizers<S, T> {
+final class Finalizers<S, T> {
     private final Declarations<S, T> controller;
     private final List<DeclaredCleanup<S, T>> cleanups;
     private final Writer writer;
@@ -33,10 +34,6 @@ public final class Finalizers<S, T> {
         this.writer = writer;
     }
 
-    boolean haveCleanups() {
-        return !cleanups.isEmpty();
-    }
-
     /** The first cleanup for which the deletion of a resource waits. */
     Optional<DeclaredCleanup<S, T>> findDue(Meta resource) {
         return cleanups.stream()
@@ -44,21 +41,17 @@ public final class Finalizers<S, T> {
                 .findFirst();
     }
 
-    /**
-     * Gives a live resource the finalizers of the cleanups that it needs, and tells whether that took a write.
-     *
-     * @param planned further ones, of a controller that declares no cleanup
-     */
-    public boolean store(ReconcileAttempt attempt, Snapshot<S, T> from, List<String> planned) {
+    /** Gives a live resource the finalizers of the cleanups that it needs, and tells whether that took a write. */
+    boolean store(ReconcileAttempt attempt, Snapshot<S, T> from) {
         if (from.meta().deleting()) {
             return false;
         }
         var all = new LinkedHashSet<>(from.meta().finalizers());
-        boolean changes = all.addAll(planned);
+        boolean changes = false;
         for (DeclaredCleanup<S, T> cleanup : cleanups) {
             if (cleanup.needed().test(from.seen())) {
                 changes |= all.add(cleanup.finalizer());
-            } else if (!planned.contains(cleanup.finalizer())) {
+            } else {
                 changes |= all.remove(cleanup.finalizer());
             }
         }
@@ -68,14 +61,10 @@ public final class Finalizers<S, T> {
         return changes;
     }
 
-    /** Removes finalizers, and tells whether the resource had one of them. */
-    boolean remove(ReconcileAttempt attempt, Meta resource, List<String> released) {
+    void remove(ReconcileAttempt attempt, Meta resource, String finalizer) {
         var kept = new LinkedHashSet<>(resource.finalizers());
-        boolean changes = kept.removeAll(released);
-        if (changes) {
-            write(attempt, resource, kept);
-        }
-        return changes;
+        kept.remove(finalizer);
+        write(attempt, resource, kept);
     }
 
     /** The end of the message of a cleanup that waits; empty for a live resource. */
@@ -94,12 +83,12 @@ public final class Finalizers<S, T> {
     }
 
     /** The failure of a step, with the way out if it blocks a deletion and no retry may help, as for a bucket that is not empty. */
-    Failure explain(Meta resource, String step, Exception why) {
+    Failure explain(Meta resource, StepName step, Exception why) {
         Failure failure = Failure.of(step, why);
         if (why instanceof StepRefusedException own
                 ? !own.heldBack()
                 : findDue(resource).filter(DeclaredCleanup::last).isPresent()) {
-            return new Failure(step, failure.reason(), failure.message() + describeWayOut(resource));
+            return failure.append(describeWayOut(resource)).soon();
         }
         String names = held(resource).collect(Collectors.joining(", "));
         if (names.isEmpty()
@@ -108,16 +97,12 @@ public final class Finalizers<S, T> {
             return failure;
         }
         String remedy = failure.terminal() ? "correct the spec, which is still possible, or " : "";
-        return new Failure(
-                step,
-                failure.reason(),
-                failure.message() + ". To finish the deletion, " + remedy + "clean up by hand and remove the finalizer "
-                        + names,
-                failure.atLeast());
+        return failure.append(
+                ". To finish the deletion, " + remedy + "clean up by hand and remove the finalizer " + names);
     }
 
     /** The controller's finalizers for which a deletion waits. */
-    public Stream<String> held(Meta resource) {
+    private Stream<String> held(Meta resource) {
         return resource.deleting()
                 ? resource.finalizers().stream().filter(controller.finalizers()::contains)
                 : Stream.empty();

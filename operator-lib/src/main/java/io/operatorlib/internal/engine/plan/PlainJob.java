@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.DeletionPropagation;
-import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.engine.write.Owners;
@@ -12,12 +11,14 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadProgress;
+import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepName;
 import java.util.Optional;
 
 /** The step of a Job that is no rollout, and so has no record. */
 record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
     /** Writes the Job. Only a cleanup can wait for one that it creates: elsewhere the next plan cannot repeat the step. */
-    WorkloadProgress write(String name) throws Exception {
+    WorkloadProgress write(StepName name) throws Exception {
         boolean deleting = run.from().meta().deleting();
         Optional<JsonObject> other = deleting ? findLive() : Optional.empty();
         // its success must not pass for this resource's last backup
@@ -32,9 +33,9 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
                     "the Job from before the deletion is replaced when it has ended, or when you delete it");
         }
         try {
-            run.write(name, step, run.from());
+            run.write(name, step);
         } catch (ApiException e) {
-            if (!e.immutable() || !run.rules().replacesFailedJobs()) {
+            if (!e.immutable()) {
                 throw e;
             }
             JsonObject failed = findLive()
@@ -49,7 +50,7 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
     }
 
     private boolean precedesCleanup(JsonObject job) {
-        return run.rules().startsCleanupsAfresh() && isOurs(job) && !DesiredObject.isFromCleanup(job, run.from());
+        return isOurs(job) && !DesiredObject.isFromCleanup(job, run.from());
     }
 
     private boolean isOurs(JsonObject job) {

@@ -1,51 +1,49 @@
 package io.operatorlib.internal.engine.plan;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.internal.ReusedThreads;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.engine.records.InheritedValues;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 /**
  * Carries out the plans of one controller.
  *
- * <p><b>Flow.</b> Translate the plan into its {@link PlanTree} → store the finalizers → {@linkplain TreeWalk run the tree} → repair the
+ * <p><b>Flow.</b> Check the plan → store the finalizers → {@linkplain TreeWalk run the tree} → repair the
  * remembered values → remove the finalizer of a finished cleanup.
  *
  * <p><b>Guarantees.</b> A finalizer is stored before the first effect that it must undo, and is removed after the last one.
  */
 public final class PlanExecutor<S, T> {
     /** The name of the library's own work on remembered values, as a step. */
-    public static final String MEMORY = "Remembered values";
+    public static final StepName MEMORY = StepName.of("Remembered values");
 
-    private static final String FINALIZERS = "Finalizers";
+    private static final StepName FINALIZERS = StepName.of("Finalizers");
 
     /** How late a stopped plan notices the end of a Job or a namespace that its controller does not watch. */
     private static final Duration POLL = Duration.ofSeconds(15);
@@ -53,7 +51,7 @@ public final class PlanExecutor<S, T> {
     private final Reconciler<S, T> reconciler;
     private final Reconciler<S, T> skippedCleanup = seen -> Plan.withoutStatus();
     private final PlanRun.Services<S, T> services;
-    private final Optional<Function<PlanRun<S, T>, PlanRules>> inference;
+
     private final Map<ResourceKey, Unrecorded> unrecorded = new ConcurrentHashMap<>();
 
     /** The result of {@link PlanRun#findUnrecordedActions}, for the resource with this UID. */
@@ -67,26 +65,20 @@ public final class PlanExecutor<S, T> {
      */
     public record Executed(ReconcileResult result, Optional<Failure> waiting, boolean gone) {}
 
-    /**
-     * @param inference reads the plans of an operator with {@link Defaults#V0_2}; empty for any other
-     * @param sparesCustomKinds whether custom resources are pruned only by a step that names their kind
-     */
     public PlanExecutor(
             Declarations<S, T> controller,
             StepRunner<S, T> runner,
             ActionListener listener,
             Scheduler scheduler,
             ReusedThreads applyThreads,
-            ThreadCeiling ceiling,
-            Optional<Function<PlanRun<S, T>, PlanRules>> inference,
-            boolean sparesCustomKinds) {
+            ThreadCeiling ceiling) {
         ObjectWriter objects = runner.objects();
         this.reconciler = controller.reconciler();
-        this.inference = inference;
+
         this.services = new PlanRun.Services<>(
                 controller,
                 runner,
-                new Pruner(controller, objects, sparesCustomKinds),
+                new Pruner(controller, objects),
                 new ChildRecords(KindRef.of(controller.kind()), objects),
                 new Finalizers<>(controller, objects.writer()),
                 listener,
@@ -95,29 +87,26 @@ public final class PlanExecutor<S, T> {
                 ceiling);
     }
 
-    /** Tells whether the plan for a resource runs as it is stated. A declared cleanup always does. */
-    public boolean runsAsStated(BooleanSupplier deleting) {
-        return inference.isEmpty() || (services.finalizers().haveCleanups() && deleting.getAsBoolean());
-    }
-
     /**
-     * Chooses the function that plans for a resource: the reconciler, a cleanup, or none if a deleted resource needs no cleanup.
+     * Chooses the function that plans for a resource: the reconciler, or for a deleted one the cleanup that is due. Without one, it is
+     * that of {@code whileDeleted}, or none.
      *
      * @throws StepRefusedException if a user has to say whether the remembered values belong to the resource
      */
     public Optional<Reconciler<S, T>> chooseFunction(
             ReconcileAttempt attempt, Snapshot<S, T> from, Set<String> keptKeys) {
-        boolean deleting = from.meta().deleting();
-        Optional<Reconciler<S, T>> function = deleting && runsAsStated(() -> true)
-                ? services.finalizers().findDue(from.meta()).map(DeclaredCleanup::function).or(services.controller()::whileDeleted)
+        Optional<Reconciler<S, T>> function = from.meta().deleting()
+                ? services.finalizers()
+                        .findDue(from.meta())
+                        .map(DeclaredCleanup::function)
+                        .or(services.controller()::whileDeleted)
                 : Optional.of(reconciler);
         if (function.isEmpty()) {
             return function;
         }
         var inherited = new InheritedValues(services.runner().objects().memory(), attempt, from);
         inherited.warnOfCopy();
-        if (inference.isEmpty()
-                && !inherited.settle(keptKeys, () -> services.pruner().hasStrays(from.key()))) {
+        if (!inherited.settle(keptKeys, () -> services.pruner().hasStrays(from.key()))) {
             return Optional.of(skippedCleanup);
         }
         return function;
@@ -131,18 +120,16 @@ public final class PlanExecutor<S, T> {
     /** Carries out a plan; the result says how far it came. */
     public Executed execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan) throws InterruptedException {
         Meta resource = from.meta();
-        boolean stated = runsAsStated(resource::deleting);
+
         Unrecorded before = unrecorded.remove(from.key());
         var run = new PlanRun<>(
                 services,
                 attempt,
-                stated ? from.withCleanup(resource::deleting) : from,
+                from,
                 plan,
                 before != null && before.uid().equals(resource.uid()) ? before.actions() : Map.of());
         try {
-            return carryOut(
-                    run,
-                    stated ? new StatedRules<>(run) : inference.orElseThrow().apply(run));
+            return carryOut(run);
         } catch (StaleObservationException | LeadershipLostException e) {
             return end(run, new End.Stale(String.valueOf(e.getMessage())));
         } finally {
@@ -154,25 +141,50 @@ public final class PlanExecutor<S, T> {
         }
     }
 
-    private Executed carryOut(PlanRun<S, T> run, PlanRules rules) throws InterruptedException {
+    private Executed carryOut(PlanRun<S, T> run) throws InterruptedException {
         Meta resource = run.from().meta();
         services.pruner().announce(run.plan(), run.tree(), resource);
-        if (passes(run, Failure.PLAN, rules::checkStatements)
-                && passes(run, MEMORY, rules::checkRecords)
-                && writes(run, FINALIZERS, rules::storeFinalizers)) {
-            TreeWalk.runAll(run, rules.nodes());
-            writes(run, MEMORY, rules::repairRecords);
+        if (passes(run, StepName.PLAN, () -> ConflictingSteps.check(run))
+                && passes(run, MEMORY, () -> checkRecords(run))
+                && writes(run, FINALIZERS, () -> services.finalizers().store(run.attempt(), run.from()))) {
+            TreeWalk.runAll(run);
+            writes(
+                    run,
+                    MEMORY,
+                    () -> run.objects().memory().repair(run.attempt(), run.from(), run.tree()::storesValues));
         } else {
-            TreeWalk.skipAll(run, run.tree().nodes());
+            TreeWalk.skipAll(run);
         }
-        var released = new ArrayList<String>();
-        if (resource.deleting() && run.log().failures().isEmpty()) {
-            writes(run, FINALIZERS, () -> {
-                released.addAll(rules.findReleased());
-                return services.finalizers().remove(run.attempt(), resource, released);
-            });
+        return conclude(run, run.log().failures().isEmpty() && endCleanup(run));
+    }
+
+    /** Throws {@link StaleObservationException} if the plan was made without something that had to be recorded first. */
+    private void checkRecords(PlanRun<S, T> run) {
+        new FinishedJobs(run).markClaims();
+        if (run.from().meta().deleting()) {
+            run.runner().secrets().showRestored(run.attempt(), run.tree().singles(), run.from());
         }
-        return conclude(run, !released.isEmpty() && released.containsAll(resource.finalizers()));
+    }
+
+    /** Removes the finalizer of a cleanup whose steps are all done, and tells whether the resource is gone with it. */
+    private boolean endCleanup(PlanRun<S, T> run) {
+        Meta resource = run.from().meta();
+        Optional<String> finalizer = services.finalizers().findDue(resource).map(DeclaredCleanup::finalizer);
+        if (finalizer.isEmpty()) {
+            return false;
+        }
+        Optional<StepLog.Open> open = run.log().firstOpen();
+        if (open.isPresent()) {
+            run.log().addStop(open.get());
+            return false;
+        }
+        boolean removed = writes(run, FINALIZERS, () -> {
+            StepRefusedException.checkObserved(
+                    "the finalizer stays", run.from().gaps().namespaces());
+            services.finalizers().remove(run.attempt(), resource, finalizer.get());
+            return true;
+        });
+        return removed && resource.finalizers().stream().allMatch(finalizer.get()::equals);
     }
 
     private Executed conclude(PlanRun<S, T> run, boolean gone) {
@@ -191,9 +203,8 @@ public final class PlanExecutor<S, T> {
         return new Executed(
                 log.toResult(new End.Done(timer, run.attempt().repeatAfter()), resource),
                 log.stop()
-                        .map(step -> new Failure(
+                        .map(step -> Failure.ofWait(
                                 step.step(),
-                                StepRefusedException.WAITING,
                                 step.reason() + services.finalizers().describeWayOut(resource))),
                 gone);
     }
@@ -203,17 +214,17 @@ public final class PlanExecutor<S, T> {
     }
 
     /** Like {@link #passes}, for work that tells whether it has changed something. */
-    private static boolean writes(PlanRun<?, ?> run, String name, BooleanSupplier work) {
+    private static boolean writes(PlanRun<?, ?> run, StepName name, BooleanSupplier work) {
         return passes(run, name, () -> {
             if (work.getAsBoolean()) {
-                run.log().addEffect(name);
+                run.log().addEffect(name.text());
             }
         });
     }
 
     /** Does a part of the library's own work, and tells whether it succeeded. */
-    private static boolean passes(PlanRun<?, ?> run, String name, Runnable work) {
-        run.attempt().announce(name);
+    private static boolean passes(PlanRun<?, ?> run, StepName name, Runnable work) {
+        run.attempt().announce(name.text());
         try {
             work.run();
             return true;

@@ -2,15 +2,12 @@ package io.operatorlib.internal.engine.plan;
 
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.ReusedThreads;
-import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.ActionError;
-import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepListener;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -18,6 +15,9 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.steps.PlanTree;
+import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Guarantees.</b> Permission to write is checked before each effect.
  */
-public final class PlanRun<S, T> {
+final class PlanRun<S, T> {
     private final Services<S, T> services;
     private final ReconcileAttempt attempt;
     private final Snapshot<S, T> from;
@@ -43,7 +43,7 @@ public final class PlanRun<S, T> {
     private final StepLog log = new StepLog();
     private final ConcurrentApplies group;
     private final Set<PlannedAction> actions;
-    private final List<Node.Value> valueSteps;
+
     private final Set<KindRef> pruned;
     private final Map<PlannedAction, List<Step.Remember>> succeeded;
     private final Map<ExternalAction, Integer> begun = new HashMap<>();
@@ -75,122 +75,99 @@ public final class PlanRun<S, T> {
         this.attempt = attempt;
         this.from = from;
         this.plan = plan;
-        this.tree = PlanTree.of(plan);
+        this.tree = new PlanTree(ValueInternals.stepsOf(plan));
         this.group = new ConcurrentApplies(
                 attempt, services.runner().objects().targets(), services.applyThreads(), services.ceiling());
         this.actions = PlannedAction.in(tree, from.meta().deleting());
-        this.valueSteps = tree.findActive(Node.Value.class);
-        this.pruned = services.pruner().prunedBy(tree.findAll(Node.Prune.class));
+
+        this.pruned = services.pruner().prunedBy(tree.findAll(Step.Prune.class));
         this.succeeded = new HashMap<>(unrecorded);
     }
 
-    public ReconcileAttempt attempt() {
+    ReconcileAttempt attempt() {
         return attempt;
     }
 
-    public Snapshot<S, T> from() {
+    Snapshot<S, T> from() {
         return from;
     }
 
-    public Plan<T> plan() {
+    Plan<T> plan() {
         return plan;
     }
 
-    public PlanTree tree() {
+    PlanTree tree() {
         return tree;
     }
 
-    public StepLog log() {
+    StepLog log() {
         return log;
     }
 
-    public StepRunner<S, T> runner() {
+    StepRunner<S, T> runner() {
         return services.runner();
     }
 
-    public ObjectWriter objects() {
+    ObjectWriter objects() {
         return runner().objects();
     }
 
-    public Pruner pruner() {
+    Pruner pruner() {
         return services.pruner();
-    }
-
-    public Finalizers<S, T> finalizers() {
-        return services.finalizers();
-    }
-
-    Rules rules() {
-        return objects().writer().rules();
     }
 
     ChildRecords records() {
         return services.records();
     }
 
-    /** The name of a step in the log, the status and the metrics. */
-    String describe(Node step) {
-        if (step instanceof Node.Workload workload) {
-            return objects()
-                    .targets()
-                    .describe(new Step.Apply(workload.rollout().workload()));
-        }
-        if (step instanceof Node.OnClaims work) {
-            return objects()
-                    .targets()
-                    .describe(DeprecatedTypes.stepOf(work.statement().action()));
-        }
-        return step instanceof Node.Leaf leaf ? objects().targets().describe(leaf.step()) : "Wait";
+    StepName name(Step step) {
+        return step.name(objects().targets());
     }
 
-    private void begin(String name) {
+    private void begin(StepName name) {
         attempt.begin(name);
         attempt.checkMayWrite();
     }
 
-    /**
-     * Carries out a step that writes an object or a value, unless it was sent with its group.
-     *
-     * @param state the observation, which tells whether the step belongs to a cleanup
-     */
-    public void write(String name, Step step, Snapshot<S, T> state) throws Exception {
+    /** Carries out a step that writes an object or a value, unless it was sent with its group. */
+    void write(StepName name, Step step) throws Exception {
         if (group.takeResult()) {
             return;
         }
         begin(name);
         StepTargets.applied(step).ifPresent(child -> pruner().track(attempt, child, pruned, from));
-        if (runner().run(attempt, step, tree.steps(), state)) {
-            log.addEffect(name);
+        if (runner().run(attempt, step, tree.singles(), from)) {
+            log.addEffect(name.text());
         }
     }
 
     /** Carries out several steps that store values in one write, under the name of the first. */
     void writeAtOnce(List<Step.Remember> steps) {
-        String name = objects().targets().describe(steps.get(0));
+        StepName name = name(steps.get(0));
         var values = new LinkedHashMap<String, @Nullable String>();
         steps.forEach(step -> values.put(step.key(), step.value()));
         begin(name);
         if (objects().memory().remember(attempt, values, from)) {
-            log.addEffect(name);
+            log.addEffect(name.text());
         }
     }
 
     /** Stores several of the library's own values in one write. A null value removes its key. */
-    void remember(String name, Map<String, @Nullable String> changes) {
+    void remember(StepName name, Map<String, @Nullable String> changes) {
         begin(name);
         if (objects().memory().rememberAll(attempt, changes, from)) {
-            log.addEffect(name);
+            log.addEffect(name.text());
         }
     }
 
     /** Sends applies at the same time. The next calls of {@link #write} take their results. */
-    void sendTogether(List<Step.Apply> applies) throws InterruptedException {
+    void sendTogether(Step.Together applies) throws InterruptedException {
         group.send(applies, this::prepare).forEach(log::addEffect);
     }
 
     private Optional<BooleanSupplier> prepare(Step.Apply step) {
         pruner().track(attempt, step.object(), pruned, from);
-        return runner().prepareApply(attempt, step, tree.steps(), from);
+        return runner().prepareApply(attempt, step, tree.singles(), from);
     }
 
     void endTogether() {
@@ -202,10 +179,10 @@ public final class PlanRun<S, T> {
         return pruned.contains(kind);
     }
 
-    public void prune(String name, Step.Prune step, PruneRule rule) {
+    void prune(StepName name, Step.Prune step) {
         begin(name);
-        if (pruner().prune(attempt, step, tree.steps(), from, rule)) {
-            log.addEffect(name);
+        if (pruner().prune(attempt, step, tree.singles(), from, new PruneRule(this, name, step))) {
+            log.addEffect(name.text());
         }
     }
 
@@ -214,15 +191,15 @@ public final class PlanRun<S, T> {
      *
      * @param values those that are yet to be stored. With other values, the action is another request than the equal one before
      */
-    public void perform(String name, Node.Action node, List<Step.Remember> values) throws Exception {
+    void perform(StepName name, Step.Action step, List<Step.Remember> values) throws Exception {
         begin(name);
         ActionListener listener = services.listener();
         var action = new PlannedAction(
-                node.action(),
-                begun.merge(node.action(), 1, Integer::sum),
+                step.action(),
+                begun.merge(step.action(), 1, Integer::sum),
                 from.meta().deleting());
         boolean repeats = succeeded.getOrDefault(action, List.of()).containsAll(values);
-        if (repeats && node.record().isPresent()) {
+        if (repeats && step.record().isPresent()) {
             return; // only its record is missing
         }
         Duration wait = repeats ? listener.untilRepeat(from.key(), action) : Duration.ZERO;
@@ -233,14 +210,14 @@ public final class PlanRun<S, T> {
         hasActed = true;
         listener.actionBegins(from.key());
         try {
-            runner().run(attempt, node.step(), tree.steps(), from);
+            runner().run(attempt, step, tree.singles(), from);
         } finally {
             listener.actionEnds(from.key());
         }
         succeeded.put(action, values);
         listener.actionDone(from.key(), action, hasSucceeded ? Optional.empty() : Optional.of(actions));
         hasSucceeded = true;
-        log.addEffect(name);
+        log.addEffect(name.text());
     }
 
     void end() {
@@ -256,16 +233,13 @@ public final class PlanRun<S, T> {
         return succeeded;
     }
 
-    public boolean isStored(Step.Remember value) {
+    boolean isStored(Step.Remember value) {
         return objects().remembered(attempt, value.key(), from).equals(Optional.ofNullable(value.value()));
     }
 
     /** The values of the plan that the resource does not have yet. */
     List<Step.Remember> findNewValues() {
-        return valueSteps.stream()
-                .map(Node.Value::step)
-                .filter(value -> !isStored(value))
-                .toList();
+        return tree.values().stream().filter(value -> !isStored(value)).toList();
     }
 
     void noteMissingObject() {
@@ -273,7 +247,7 @@ public final class PlanRun<S, T> {
     }
 
     /** Tells whether an object was held back. No workload is replaced then, because its successor may need that object. */
-    public boolean lacksObject() {
+    boolean lacksObject() {
         return lacksObject;
     }
 
@@ -287,17 +261,17 @@ public final class PlanRun<S, T> {
     }
 
     /** Reports a failure, after which the plan is retried. */
-    public void fail(String step, Exception why) {
+    void fail(StepName step, Exception why) {
         String where = step + " for " + attempt.key();
         if (why instanceof ActionError wrapped) {
             services.scheduler().caught(where, wrapped.error());
         } else if (services.scheduler() instanceof StepListener listener
-                && step.startsWith(FailureCauses.PERFORM)
+                && step.type() == StepName.Type.ACTION
                 && ReferencedObjects.isAnyUnknown(services.controller(), from.seen())) {
             listener.caughtWithoutInput(where, why);
         } else {
             services.scheduler().caught(where, why);
         }
-        log.addFailure(finalizers().explain(from.meta(), step, why));
+        log.addFailure(services.finalizers().explain(from.meta(), step, why));
     }
 }

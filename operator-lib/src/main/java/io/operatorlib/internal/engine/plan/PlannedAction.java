@@ -1,6 +1,8 @@
 package io.operatorlib.internal.engine.plan;
 
 import io.operatorlib.ExternalAction;
+import io.operatorlib.internal.steps.PlanTree;
+import io.operatorlib.internal.steps.Step;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Set;
@@ -15,8 +17,8 @@ public record PlannedAction(ExternalAction action, int number, boolean deleting)
     static Set<PlannedAction> in(PlanTree plan, boolean deleting) {
         var counts = new HashMap<ExternalAction, Integer>();
         var actions = new HashSet<PlannedAction>();
-        for (Node.Action node : plan.findActive(Node.Action.class)) {
-            actions.add(new PlannedAction(node.action(), counts.merge(node.action(), 1, Integer::sum), deleting));
+        for (Step.Action step : plan.findAll(Step.Action.class)) {
+            actions.add(new PlannedAction(step.action(), counts.merge(step.action(), 1, Integer::sum), deleting));
         }
         return actions;
     }

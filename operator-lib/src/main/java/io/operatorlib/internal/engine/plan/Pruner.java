@@ -8,14 +8,12 @@ import io.operatorlib.Meta;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.Snapshot;
@@ -25,15 +23,17 @@ import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Siblings;
 import io.operatorlib.internal.engine.write.Siblings.Verdict;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.formats.ChildRecord;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.Remembered;
-import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.steps.PlanTree;
+import io.operatorlib.internal.steps.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,12 +42,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 
 /**
  * Deletes the children that a plan no longer contains.
@@ -60,7 +58,7 @@ import org.slf4j.Logger;
  * only in the version that showed both. A child in doubt stays, and fails the step. Nothing is pruned while the resource is being
  * deleted: its children may be meant to stay as orphans.
  */
-public final class Pruner {
+final class Pruner {
     /** Kinds of the core group whose deletion destroys data. */
     private static final Set<String> ONLY_IF_NAMED = Set.of("PersistentVolumeClaim", "PersistentVolume", "Namespace");
 
@@ -68,7 +66,6 @@ public final class Pruner {
     static final Duration SIBLING_WAIT = Duration.ofSeconds(3);
 
     private static final String UNWATCHED = "child";
-    private static final Logger LOG = Loggers.get(Pruner.class);
 
     private final Declarations<?, ?> controller;
     private final KindRef primary;
@@ -76,8 +73,6 @@ public final class Pruner {
     private final Caches caches;
     private final Writer writer;
     private final Siblings siblings;
-    private final boolean explicit;
-    private final AtomicBoolean warned = new AtomicBoolean();
 
     /** An object, in any version of its kind. */
     private record Child(String group, String kind, ResourceKey key) {
@@ -86,20 +81,18 @@ public final class Pruner {
         }
     }
 
-    /** @param explicit whether custom resources are pruned only if the step names their kind */
-    Pruner(Declarations<?, ?> controller, ObjectWriter objects, boolean explicit) {
+    Pruner(Declarations<?, ?> controller, ObjectWriter objects) {
         this.controller = controller;
         this.primary = KindRef.of(controller.kind());
         this.objects = objects;
         this.caches = objects.caches();
         this.writer = objects.writer();
         this.siblings = writer.managers().siblings(primary);
-        this.explicit = explicit;
     }
 
     /** Tells the other controllers and resources of the kind which objects a plan names. */
     void announce(Plan<?> whole, PlanTree tree, Meta resource) {
-        List<Step> plan = tree.steps();
+        List<Step> plan = tree.singles();
         // a reconciler returns an empty plan while it waits for its input, and that gives up nothing
         if (whole.status() != null || !plan.isEmpty()) {
             writer.managers()
@@ -112,7 +105,7 @@ public final class Pruner {
                     resource,
                     objects.targets().namedBy(plan, resource).collect(Collectors.toSet()),
                     objects.targets().wantedBy(plan, resource).collect(Collectors.toSet()),
-                    prunedBy(tree.findActive(Node.Prune.class)),
+                    prunedBy(tree.findAll(Step.Prune.class)),
                     child -> caches.holding(child.kind()).stream()
                             .anyMatch(cache -> cache.get(child.key()).isPresent()));
         }
@@ -124,11 +117,8 @@ public final class Pruner {
     }
 
     /** The kinds that some of these steps prune. */
-    Set<KindRef> prunedBy(List<Node.Prune> steps) {
-        return steps.stream()
-                .flatMap(prune -> selectors(prune.step()))
-                .map(WatchSelector::kind)
-                .collect(Collectors.toSet());
+    Set<KindRef> prunedBy(List<Step.Prune> steps) {
+        return steps.stream().flatMap(this::selectors).map(WatchSelector::kind).collect(Collectors.toSet());
     }
 
     /** Remembers a child that is about to be applied if no watch would show it, so that it can be pruned later. */
@@ -174,13 +164,13 @@ public final class Pruner {
     }
 
     /** Tells whether a child of the resource has lost its owner reference, as in a restore. */
-    public boolean hasStrays(ResourceKey resource) {
+    boolean hasStrays(ResourceKey resource) {
         return owned().anyMatch(selector ->
                 !caches.of(selector).straysOf(primary, resource).isEmpty());
     }
 
     /** The children of a kind that no step names. */
-    public List<JsonObject> findUnplanned(ReconcileAttempt attempt, KindRef kind, List<Step> plan, Meta resource) {
+    List<JsonObject> findUnplanned(ReconcileAttempt attempt, KindRef kind, List<Step> plan, Meta resource) {
         var found = new ArrayList<JsonObject>();
         Set<Child> passed = findNamed(plan, resource);
         owned().filter(selector -> selector.kind().equals(kind))
@@ -230,7 +220,7 @@ public final class Pruner {
         }
         Set<Child> passed = findNamed(plan, resource);
         var sweep = new Sweep(attempt, from, rule);
-        List<WatchSelector> selectors = checkedSelectors(step, rule);
+        List<WatchSelector> selectors = checkedSelectors(step);
         for (WatchSelector selector : selectors) {
             visit(attempt, selector, caches.of(selector).straysOf(primary, resource.key()), passed, sweep::adopt);
         }
@@ -266,11 +256,11 @@ public final class Pruner {
     }
 
     private boolean mayHoldData(KindRef kind) {
-        return kind.group().isEmpty() ? ONLY_IF_NAMED.contains(kind.kind()) : explicit && isCustom(kind);
+        return kind.group().isEmpty() ? ONLY_IF_NAMED.contains(kind.kind()) : isCustom(kind);
     }
 
     /** Tells whether the deletion of an object of this kind may destroy data. */
-    public static boolean losesData(KindRef kind) {
+    static boolean losesData(KindRef kind) {
         return isCustom(kind)
                 || ONLY_IF_NAMED.contains(kind.kind())
                 || kind.kind().equals("StatefulSet");
@@ -280,21 +270,17 @@ public final class Pruner {
         return BuiltInKinds.known(kind).isEmpty();
     }
 
-    private List<WatchSelector> checkedSelectors(Step.Prune step, PruneRule rule) {
+    /** Jobs come first: see the guarantees of {@link PruneRule}. */
+    private List<WatchSelector> checkedSelectors(Step.Prune step) {
         List<WatchSelector> selectors = selectors(step)
-                .sorted(Comparator.comparing(each -> !rule.goesFirst(each.kind())))
+                .sorted(Comparator.comparing(each -> !each.kind().equals(ChildRecords.JOBS)))
                 .toList();
         ObjectKind<?> only = step.kind();
         if (only != null && selectors.isEmpty()) {
             throw new IllegalArgumentException(
                     "the controller of " + controller.kind() + " does not own " + only.kind() + ": add .owns(...)");
         }
-        if (only == null && selectors.stream().anyMatch(each -> isCustom(each.kind())) && !warned.getAndSet(true)) {
-            LOG.warn(
-                    "prune() also deletes custom resources, which may hold data: use prune(kind) with"
-                            + " Defaults.V0_3 kind={}",
-                    controller.kind());
-        }
+
         return selectors;
     }
 
@@ -404,7 +390,7 @@ public final class Pruner {
             }
             return siblings.isAlone()
                     ? Verdict.PRUNE
-                    : siblings.judge(writer.applier(), from.meta(), target, rule.allows(target.kind()));
+                    : siblings.judge(writer.applier(), from.meta(), target, rule.mayBegin());
         }
 
         /** A user or the garbage collector removes an owner reference from the managed fields too. A restore does not. */

@@ -4,12 +4,13 @@ import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
+import io.operatorlib.internal.steps.StepName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** What has become of the steps of one plan so far. */
-public final class StepLog {
+final class StepLog {
     private final List<String> states = new ArrayList<>();
     private final List<String> effects = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
@@ -20,16 +21,16 @@ public final class StepLog {
     private Optional<Open> stop = Optional.empty();
 
     /** A step that is not done, with the reason for people. */
-    record Open(String step, StepState state, String reason) {}
+    record Open(StepName step, StepState state, String reason) {}
 
-    void add(String step, StepState state, String reason) {
+    void add(StepName step, StepState state, String reason) {
         states.add(state.describe(step, reason));
         lastIfOpen = state == StepState.DONE ? Optional.empty() : Optional.of(new Open(step, state, reason));
         firstOpen = firstOpen.or(() -> lastIfOpen);
     }
 
     /** Adds a failed step that does not count as open, because the next deletion would wait for it. */
-    void addRefusedDeletion(String step) {
+    void addRefusedDeletion(StepName step) {
         states.add(StepState.FAILED.describe(step, ""));
     }
 
@@ -57,7 +58,7 @@ public final class StepLog {
     }
 
     /** Records that a step has changed something. */
-    public void addEffect(String step) {
+    void addEffect(String step) {
         effects.add(step);
     }
 
@@ -65,7 +66,7 @@ public final class StepLog {
         failures.add(failure);
     }
 
-    public List<Failure> failures() {
+    List<Failure> failures() {
         return failures;
     }
 

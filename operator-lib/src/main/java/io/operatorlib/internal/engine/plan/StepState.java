@@ -1,9 +1,10 @@
 package io.operatorlib.internal.engine.plan;
 
+import io.operatorlib.internal.steps.StepName;
 import java.util.Locale;
 
 /** How a step has ended. */
-public enum StepState {
+enum StepState {
     /** The cluster or the external system has its result. */
     DONE,
     /** Its result is still to come, as that of a rollout. */
@@ -15,7 +16,7 @@ public enum StepState {
     private final String word = name().toLowerCase(Locale.ROOT);
 
     /** A line for an explanation, such as {@code Apply Job import: waiting (0 of 1 pods have succeeded)}. */
-    String describe(String step, String reason) {
+    String describe(StepName step, String reason) {
         return step + ": " + word + (reason.isEmpty() ? "" : " (" + reason + ")");
     }
 }

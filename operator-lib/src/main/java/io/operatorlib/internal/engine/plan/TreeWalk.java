@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine.plan;
 
 import io.kubernetes.client.openapi.models.V1Job;
-import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
@@ -9,6 +8,8 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.plan.StepRule.Hold;
 import io.operatorlib.internal.engine.plan.StepRule.Result;
+import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.leader.LeadershipLostException;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ import java.util.Optional;
 final class TreeWalk<S, T> {
     private final PlanRun<S, T> run;
     private final StepLog log;
-    /** False for a plan that was refused, and for a part that is not due. */
+    /** False for a plan that was refused. */
     private final boolean isActive;
 
     private Hold hold;
@@ -40,7 +41,7 @@ final class TreeWalk<S, T> {
     private Optional<Delay> delay = Optional.empty();
 
     /** The first step that the engine has held back. If that was for its kind, the exception names all kinds that are not served. */
-    private record Delay(String step, Exception why) {
+    private record Delay(StepName step, Exception why) {
         Delay and(Exception next) {
             return why instanceof KindNotServedException kinds && next instanceof KindNotServedException more
                     ? new Delay(step, kinds.and(more))
@@ -56,67 +57,50 @@ final class TreeWalk<S, T> {
         this.awaited = awaited;
     }
 
-    static void runAll(PlanRun<?, ?> run, List<Node> nodes) throws InterruptedException {
-        new TreeWalk<>(run, Hold.NONE, Optional.empty(), /* isActive= */ true).walk(nodes);
+    static void runAll(PlanRun<?, ?> run) throws InterruptedException {
+        new TreeWalk<>(run, Hold.NONE, Optional.empty(), /* isActive= */ true)
+                .walk(run.tree().sequence());
     }
 
-    static void skipAll(PlanRun<?, ?> run, List<Node> nodes) throws InterruptedException {
-        new TreeWalk<>(run, Hold.ALL, Optional.empty(), /* isActive= */ false).walk(nodes);
+    static void skipAll(PlanRun<?, ?> run) throws InterruptedException {
+        new TreeWalk<>(run, Hold.ALL, Optional.empty(), /* isActive= */ false)
+                .walk(run.tree().sequence());
     }
 
-    private void walk(List<Node> nodes) throws InterruptedException {
-        for (Node node : nodes) {
-            visit(node);
+    private void walk(List<Step> sequence) throws InterruptedException {
+        for (Step step : sequence) {
+            visit(step);
         }
         delay.ifPresent(first -> run.fail(first.step(), first.why()));
     }
 
-    private void visit(Node node) throws InterruptedException {
-        if (node instanceof Node.Independent) {
+    private void visit(Step step) throws InterruptedException {
+        if (step instanceof Step.Independent) {
             int before = log.failures().size();
-            new TreeWalk<>(run, hold, awaited, isActive).walk(node.nodes());
+            new TreeWalk<>(run, hold, awaited, isActive).walk(step.parts());
             log.markIndependent(before);
-        } else if (node instanceof Node.Together group) {
+        } else if (step instanceof Step.Together group) {
             if (hold != Hold.ALL) {
-                run.sendTogether(group.applies());
+                run.sendTogether(group);
             }
-            for (Node member : group.nodes()) {
-                visit(member);
+            for (Step member : group.applies()) {
+                runStep(member);
             }
             run.endTogether();
-        } else if (node instanceof Node.Postponed part) {
-            postpone(part);
-        } else if (node instanceof Node.Checkpoint checkpoint) {
-            if (hold != Hold.ALL) {
-                checkpoint.listener().run();
-            }
-        } else if (node instanceof Node.Inferred inferred) {
-            runStep(inferred.leaf(), inferred.rule());
         } else {
-            runStep(node, new StatedStep<>(run, node));
+            runStep(step);
         }
     }
 
-    private void postpone(Node.Postponed part) throws InterruptedException {
-        if (part.holdsBack() && hold != Hold.ALL && !part.nodes().isEmpty()) {
-            end(
-                    "When",
-                    Result.waiting(
-                            "a part waits for its condition. If the part is not due, let the reconciler leave it out",
-                            Hold.CHANGES));
-        }
-        skipAll(run, part.nodes());
-    }
-
-    private void runStep(Node node, StepRule rule) throws InterruptedException {
-        String name = run.describe(node);
+    private void runStep(Step step) throws InterruptedException {
+        var rule = new StepRule<>(run, step);
+        StepName name = run.name(step);
         try {
             if (hold == Hold.CHANGES && !rule.passesWaitingStep()) {
-                rule.noteSkipped(name);
                 awaited.ifPresent(log::addStop);
                 hold = Hold.ALL;
             }
-            if (hold != Hold.ALL && log.firstOpenJob().isPresent() && mayDestroyData(node, rule)) {
+            if (hold != Hold.ALL && log.firstOpenJob().isPresent() && mayDestroyData(rule, name)) {
                 log.addStop(log.firstOpenJob().get());
                 hold = Hold.ALL;
             }
@@ -138,7 +122,7 @@ final class TreeWalk<S, T> {
             run.attempt().warn(refusal.reason(), name + ": " + refusal.message());
         } catch (Exception e) {
             if (hold != Hold.ALL && StepRefusedException.onlyDelays(e)) {
-                endDelayed(node, name, e);
+                endDelayed(step, name, e);
             } else {
                 log.add(name, StepState.FAILED, "");
                 run.fail(name, e);
@@ -146,51 +130,42 @@ final class TreeWalk<S, T> {
                 hold = Hold.ALL;
             }
         }
-        if (run.from().meta().deleting() && run.rules().awaitsJobsInCleanups() && runsJob(node)) {
+        if (run.from().meta().deleting() && runsJob(step)) {
             log.markLastAsJob();
         }
     }
 
     /** Tells whether a step is a Job, an action or a delete that has something left to do. */
-    private boolean mayDestroyData(Node node, StepRule rule) {
-        if (node instanceof Node.Action || node instanceof Node.OnClaims) {
+    private boolean mayDestroyData(StepRule<S, T> rule, StepName name) {
+        if (name.type() == StepName.Type.ACTION) {
             return !rule.passesWaitingStep();
         }
-        return runsJob(node)
-                || (node instanceof Node.Write write
-                        && (write.step() instanceof Step.Delete || write.step() instanceof Step.DeleteWithPropagation));
+        return runsJob(rule.step()) || rule.step() instanceof Step.Delete;
     }
 
-    private boolean runsJob(Node node) {
-        if (node instanceof Node.Workload workload) {
-            return workload.rollout().workload() instanceof V1Job
-                    && !workload.rollout().complete();
+    private boolean runsJob(Step step) {
+        if (step instanceof Step.RollOut rollout) {
+            return rollout.workload() instanceof V1Job && !rollout.complete();
         }
-        return node instanceof Node.Write write
-                && write.adds()
+        return (step instanceof Step.Apply || step instanceof Step.Create)
                 && run.objects()
                         .targets()
-                        .kindOf(write.step())
+                        .kindOf(step)
                         .filter(ChildRecords.JOBS::equals)
                         .isPresent();
     }
 
     /** No event may tell when the step can go on, so it is reported and retried like a failure. */
-    private void endDelayed(Node node, String name, Exception why) {
+    private void endDelayed(Step step, StepName name, Exception why) {
         delay = Optional.of(delay.map(first -> first.and(why)).orElseGet(() -> new Delay(name, why)));
-        boolean writesObject = !(node instanceof Node.Value
-                || node instanceof Node.Action
-                || node instanceof Node.OnClaims
-                || node instanceof Node.Prune);
-        if (writesObject) {
+        if (name.writes()) {
             run.noteMissingObject();
         }
-        boolean isAwaited =
-                node instanceof Node.Workload workload && workload.rollout().awaited();
+        boolean isAwaited = step instanceof Step.RollOut rollout && rollout.awaited();
         end(name, Result.waiting(String.valueOf(why.getMessage()), isAwaited ? Hold.ALL : Hold.CHANGES));
     }
 
-    private void end(String name, Result result) {
+    private void end(StepName name, Result result) {
         log.add(name, result.state(), result.reason());
         if (result.hold() == Hold.NONE) {
             return;

@@ -1,6 +1,5 @@
 /**
- * Translates a plan into a tree, and runs the tree. The rules for the order of steps are in {@code TreeWalk}, and those for the end of
- * one step in {@code StatedStep}.
+ * Runs the tree of a plan. The rules for the order of steps are in {@code TreeWalk}, and those for the end of one step in {@code StepRule}.
  */
 @NullMarked
 package io.operatorlib.internal.engine.plan;

@@ -6,11 +6,10 @@ import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.attempt.StepListener;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -94,12 +93,11 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             Consumer<ResourceKey> sameAfterAction,
             PollMonitor monitor,
             Optional<Backoff> retries,
-            PlaceRules places,
-            Rules rules) {
+            PlaceRules places) {
         this.monitor = monitor;
         this.table = new ExternalStateTable(retries, places, this::report);
         this.places = places;
-        this.turns = new ListingTurns<>(places.places(), table, scheduler, rules);
+        this.turns = new ListingTurns<>(places.places(), table, scheduler);
         controller.polls().forEach(declared -> {
             polls.put(declared.type(), declared);
             if (!declared.readsObjects()) {

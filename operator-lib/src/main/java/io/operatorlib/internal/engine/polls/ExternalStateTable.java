@@ -493,7 +493,7 @@ final class ExternalStateTable {
                 var entry = entries.get(poll.slot);
                 if (entry != null && entry.poll == poll) {
                     entry.poll = null;
-                    entry.blocked = runs && places.toleratesBlocking() ? poll : null;
+                    entry.blocked = runs ? poll : null;
                     entry.ended = now;
                     dueUnlessInFlight(entry, poll.slot, now + interval.toNanos());
                     Polled state = Objects.requireNonNullElse(

@@ -4,7 +4,6 @@ import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.Observed;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.systems.ManagedKind;
@@ -33,7 +32,7 @@ final class ListingTurns<S, T> {
     private final int polls;
     private final ExternalStateTable table;
     private final Scheduler scheduler;
-    private final Rules rules;
+
     private final Shares<Holder> shares = new Shares<>();
     private final Multiset<Share> open = ConcurrentHashMultiset.create();
 
@@ -47,27 +46,25 @@ final class ListingTurns<S, T> {
     private record Holder(Slot slot, @Nullable Poll poll) {}
 
     /** @param polls the controller's places for polls */
-    ListingTurns(int polls, ExternalStateTable table, Scheduler scheduler, Rules rules) {
+    ListingTurns(int polls, ExternalStateTable table, Scheduler scheduler) {
         this.polls = polls;
         this.table = table;
         this.scheduler = scheduler;
-        this.rules = rules;
     }
 
     /** Tells whether the listing may call its server now. Otherwise it stands in the line. */
     boolean enter(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
-        poll.entered = kind.findShare(seen, polls)
-                .map(share -> shares.enterFor(
-                        new Holder(poll.slot, null), new Holder(poll.slot, poll), share, rank(poll, kind, seen)))
-                .orElse(true);
+        poll.entered = shares.enterFor(
+                new Holder(poll.slot, null),
+                new Holder(poll.slot, poll),
+                kind.findShare(seen, polls),
+                rank(poll, kind, seen));
         return poll.entered;
     }
 
     /** After a start, plans wait for all listings. Only those of new resources go first then, so that edits can pass the others. */
     private Rank rank(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) {
-        if (!rules.guardsServers()) {
-            return Rank.ROUTINE;
-        }
+
         if (table.isAwaited(poll.slot) || kind.isNew(seen)) {
             return Rank.AWAITED;
         }
@@ -76,26 +73,26 @@ final class ListingTurns<S, T> {
 
     /** Lists the objects, unless too many earlier listings of the server have ignored the interrupt at their deadline. */
     Polled list(Poll poll, ManagedKind<S, T, ?> kind, Observed<S, T> seen) throws Exception {
-        Optional<Share> share = kind.findShare(seen, polls);
+        Share share = kind.findShare(seen, polls);
         // one of several servers must not get the operator restarted
         int most = kind.hasServers() ? PollPlaces.MOST_STUCK / 2 : PollPlaces.MOST_STUCK;
-        int others = share.map(server -> open.add(server, 1)).orElse(0);
+        int others = open.add(share, 1);
         try {
-            return others < Math.max(most, share.map(Share::places).orElse(0))
+            return others < Math.max(most, share.places())
                     ? Polled.answer(kind.list(seen, wait -> table.extend(poll, wait), () -> poll.overdue))
                     : Polled.failed(
                             "earlier listings of this server still hang: restart the operator if the server works again."
                                     + " Its client should use the timeout of beginRequest()",
                             Cause.Type.TIMEOUT);
         } finally {
-            share.ifPresent(open::remove);
+            open.remove(share);
         }
     }
 
     /** Called at the deadline of a listing, before it is interrupted. */
     void noteOverdue(Poll poll, long now) {
         synchronized (overdue) {
-            overdue.put(poll, rules.guardsServers() ? now + GRACE.toNanos() : now);
+            overdue.put(poll, now + GRACE.toNanos());
         }
     }
 

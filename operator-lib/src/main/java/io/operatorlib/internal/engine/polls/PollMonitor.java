@@ -6,9 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredPoll;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.internal.log.Loggers;
@@ -29,12 +28,12 @@ public final class PollMonitor {
     private final MeterRegistry meters;
     private final Tags controller;
     private final boolean expectsFailures;
-    private final Rules rules;
+
     private final Map<Class<?>, Set<ResourceKey>> failing = new HashMap<>();
     private final List<Gauge> gauges = new ArrayList<>();
 
-    public PollMonitor(Declarations<?, ?> polling, MeterRegistry meters, boolean expectsFailures, Rules rules) {
-        this.rules = rules;
+    public PollMonitor(Declarations<?, ?> polling, MeterRegistry meters, boolean expectsFailures) {
+
         this.meters = meters;
         this.controller = Tags.of("controller", polling.kind().kind().toLowerCase(Locale.ROOT));
         this.expectsFailures = expectsFailures;
@@ -61,11 +60,8 @@ public final class PollMonitor {
             Throwable thrown = result.cause() == null ? null : result.cause().exception();
             if (expectsFailures) {
                 LOG.debug(line, slot.key(), state, unknown.reason());
-            } else if (thrown == null || rules.warnsWithTextOfPoll()) {
-                LOG.warn(line, slot.key(), state, unknown.reason(), thrown);
             } else {
-                LOG.warn(line, slot.key(), state, thrown.getClass().getName());
-                LOG.debug(line, slot.key(), state, unknown.reason(), thrown);
+                LOG.warn(line, slot.key(), state, unknown.reason(), thrown);
             }
         }
     }

@@ -14,13 +14,8 @@ import java.util.stream.Stream;
 /**
  * Counts the polls of one controller whose threads still run, and decides whether another one may begin. Not thread-safe.
  *
- * <p><b>Flow.</b> A poll takes a place, and leaves it when its thread ends. The {@link PlaceRules} decide whether it leaves earlier:
- *
- * <ol>
- *   <li>With an overflow, a waiting poll moves under the operator's ceiling, if there is room.
- *   <li>Rules that do not tolerate blocking calls take the place from a poll at its deadline. That poll is stuck from then on, and all
- *       polls stop while {@link #MOST_STUCK} are.
- * </ol>
+ * <p><b>Flow.</b> A poll takes a place, and leaves it when its thread ends. If the {@link PlaceRules} have an overflow, a waiting poll leaves
+ * earlier: it moves under the operator's ceiling, if there is room.
  */
 final class PollPlaces {
     /** Each stuck poll may hold its thread forever. So many are a reason to restart the operator. */
@@ -37,7 +32,7 @@ final class PollPlaces {
     }
 
     boolean hasRoom() {
-        return placed.size() < rules.places() && (rules.toleratesBlocking() || !areTooManyStuck());
+        return placed.size() < rules.places();
     }
 
     /**
@@ -71,12 +66,7 @@ final class PollPlaces {
         if (!placed.contains(poll) && !underCeiling.contains(poll)) {
             return false;
         }
-        if (rules.toleratesBlocking()) {
-            overdue.add(poll);
-        } else {
-            placed.remove(poll);
-            stuck.add(poll);
-        }
+        overdue.add(poll);
         return true;
     }
 
@@ -134,12 +124,8 @@ final class PollPlaces {
 
     /** With a stated limit, polls have also stopped for good if a stuck one holds each place. */
     boolean areTooManyStuck() {
-        boolean keepPlaces = rules.toleratesBlocking() && rules.overflow().isEmpty();
+        boolean keepPlaces = rules.overflow().isEmpty();
         return stuck.size() >= (keepPlaces ? Math.min(rules.places(), MOST_STUCK) : MOST_STUCK);
-    }
-
-    boolean toleratesBlocking() {
-        return rules.toleratesBlocking();
     }
 
     /** The polls that are waiting, with or without a place. */

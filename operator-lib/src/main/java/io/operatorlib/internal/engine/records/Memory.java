@@ -5,19 +5,19 @@ import io.operatorlib.Kind;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.status.StatusDocument;
 import io.operatorlib.internal.engine.status.StatusForm;
 import io.operatorlib.internal.engine.write.NoOpWriteCache;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.formats.CleanupRecords;
 import io.operatorlib.internal.formats.DataRecords;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.log.Loggers;
 import java.util.Collection;
 import java.util.Collections;
@@ -52,12 +52,12 @@ public final class Memory {
 
     private final KindRef kind;
     private final StatusForm form;
-    private final boolean writesUid;
+
     private final Writer writer;
     private final AtomicBoolean warned = new AtomicBoolean();
 
     public Memory(Kind<?, ?> kind, StatusForm form, Writer writer) {
-        this.writesUid = writer.rules().bindsRecordsToUid();
+
         this.kind = KindRef.of(kind);
         this.form = form;
         this.writer = writer;
@@ -88,7 +88,7 @@ public final class Memory {
         List<String> added = values.keySet().stream()
                 .filter(key -> values.get(key) != null && known.get(key).isEmpty())
                 .toList();
-        if (writesUid && from.meta().deleting() && !added.isEmpty()) {
+        if (from.meta().deleting() && !added.isEmpty()) {
             changes.put(
                     CleanupRecords.ADDED,
                     known.get(CleanupRecords.ADDED).map(keys -> keys + ",").orElse("") + String.join(",", added));
@@ -104,8 +104,13 @@ public final class Memory {
         return true;
     }
 
-    /** Brings back what a replace or a restore has removed, and tells whether something was missing. */
-    public boolean repair(ReconcileAttempt attempt, Snapshot<?, ?> from) {
+    /**
+     * Brings back what a replace or a restore has removed, and tells whether something was missing.
+     *
+     * @param stores whether the plan stores values. Only then may the operator be expected to patch the resource, so only then do values of a
+     *     format without a UID get one. An export of them then no longer passes for the resource itself
+     */
+    public boolean repair(ReconcileAttempt attempt, Snapshot<?, ?> from, BooleanSupplier stores) {
         JsonObject before = latest(attempt, from);
         if (from.meta().deleting()
                 || (RememberedValues.storedCopy(before).isEmpty()
@@ -113,7 +118,8 @@ public final class Memory {
                                 .noneMatch(RememberedValues::isAnnotation))) {
             return false;
         }
-        store(attempt, from, new HashMap<>());
+        RememberedValues known = RememberedValues.of(before);
+        store(attempt, from, new HashMap<>(known.uid().isEmpty() && stores.getAsBoolean() ? known.values() : Map.of()));
         return !Json.resourceVersion(latest(attempt, from)).equals(Json.resourceVersion(before));
     }
 
@@ -169,10 +175,7 @@ public final class Memory {
                         attempt,
                         target,
                         resource,
-                        known.with(
-                                from.key(),
-                                (writesUid && !changes.isEmpty()) || known.uid().equals(uid) ? uid : "",
-                                changes));
+                        known.with(from.key(), !changes.isEmpty() || known.uid().equals(uid) ? uid : "", changes));
                 return;
             } catch (ApiException e) {
                 if (!e.conflict() && !e.notFound()) {

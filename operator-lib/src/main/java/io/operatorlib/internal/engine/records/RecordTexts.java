@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine.records;
 
-import io.operatorlib.internal.kube.Remembered;
-import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.formats.RememberedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

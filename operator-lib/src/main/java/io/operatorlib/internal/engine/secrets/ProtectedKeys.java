@@ -3,19 +3,19 @@ package io.operatorlib.internal.engine.secrets;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.GeneratedSecret;
-import io.operatorlib.Step;
-import io.operatorlib.internal.compat.FormerBehavior;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.Step;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -110,7 +110,7 @@ public final class ProtectedKeys {
         }
         requireKept(target, keys, live, Json.merged(live, desired.json()));
         keys.stream()
-                .filter(key -> isApplied(live, key) || isTakenOver(target, live, key))
+                .filter(key -> isApplied(live, key))
                 .forEach(key -> SecretDocument.put(desired.json(), "data", key, Json.text(live, "data", key)));
         return Collections.disjoint(keys, Json.object(desired.json(), "data").keySet())
                 ? desired
@@ -128,16 +128,6 @@ public final class ProtectedKeys {
                         || Json.at(fields, "f:stringData", "f:" + key) != null);
     }
 
-    /** Tells whether the first apply would take a key over. A Secret from an earlier release does not record its generated keys. */
-    private boolean isTakenOver(ObjectRef target, JsonObject live, String key) {
-        return writer.rules().keeps(FormerBehavior.APPLY_REMOVES_CREATED_KEYS)
-                && ManagedFields.applied(live, writer.applier()).isEmpty()
-                && SecretDocument.generatedKeys(live).isEmpty()
-                && writer.find(target, Json.uid(live)).stream() // a cache lacks some managed fields
-                        .flatMap(whole -> ourEntries(whole).stream())
-                        .anyMatch(entry -> Json.at(ManagedFields.fields(entry), "f:data", "f:" + key) != null);
-    }
-
     /** Warns of a merge patch that changes or removes a generated value, and refuses it if a user has supplied the Secret. */
     public void checkPatch(
             ReconcileAttempt attempt, ObjectRef target, JsonObject live, JsonObject patch, Snapshot<?, ?> from) {
@@ -146,7 +136,7 @@ public final class ProtectedKeys {
             return;
         }
         JsonObject after = Json.merged(live, patch).getAsJsonObject().deepCopy();
-        DesiredObject.moveStringData(after);
+        ObjectCodec.moveStringData(after);
         List<String> changed = findChanged(keys, live, after);
         if (changed.isEmpty()) {
             return;

@@ -2,9 +2,9 @@ package io.operatorlib.internal.engine.secrets;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.fields.FieldTakeover;
-import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.write.Owners;
+import io.operatorlib.internal.fields.FieldTakeover;
+import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +14,7 @@ import java.util.TreeSet;
 final class SecretDocument {
     /** The keys of the random values. They stay protected when no plan generates them any more. */
     private static final String KEYS = FieldTakeover.GENERATED_KEYS;
-    /** The entries that came from templates, such as {@code labels/app}. It tells a new entry from one that a user has removed. */
+    /** The entries that came from templates, such as {@code labels/app}. It tells which entries a later template has dropped. */
     private static final String TEMPLATE = "operatorlib.io/template-keys";
 
     private static final List<String> MAPS = List.of("labels", "annotations", "data");
@@ -37,23 +37,16 @@ final class SecretDocument {
     }
 
     /** A copy of a Secret with the labels, annotations and fixed values that it is to get from its template. */
-    static JsonObject update(JsonObject live, JsonObject template, boolean synced) {
+    static JsonObject update(JsonObject live, JsonObject template) {
         JsonObject goal = live.deepCopy();
         Set<String> before = recordedEntries(live);
-        // an upgrade of the library alone must not change the content, because its hash can restart pods
-        boolean addsData = !generatedKeys(live).isEmpty() && !Json.flag(live, "immutable");
+
         for (String map : MAPS) {
             JsonObject wanted = read(template, map);
             for (String key : wanted.keySet()) {
-                boolean isNew =
-                        !before.contains(map + "/" + key) && !read(live, map).has(key);
-                if (synced || (isNew && (addsData || !map.equals("data")))) {
-                    put(goal, map, key, Json.text(wanted, key));
-                }
+                put(goal, map, key, Json.text(wanted, key));
             }
-            if (synced) {
-                read(goal, map).keySet().removeIf(key -> before.contains(map + "/" + key) && !wanted.has(key));
-            }
+            read(goal, map).keySet().removeIf(key -> before.contains(map + "/" + key) && !wanted.has(key));
         }
         return goal;
     }
@@ -63,18 +56,14 @@ final class SecretDocument {
         return MAPS.stream().allMatch(map -> matches(secret, template, map));
     }
 
-    static boolean hasFixedValues(JsonObject secret, JsonObject template) {
-        return matches(secret, template, "data");
-    }
-
     private static boolean matches(JsonObject secret, JsonObject template, String map) {
         return read(template, map).entrySet().stream()
                 .allMatch(entry -> entry.getValue().equals(read(secret, map).get(entry.getKey())));
     }
 
     /** Records on a Secret which of its entries are generated, and which are the template's. */
-    static void mark(JsonObject secret, JsonObject template, Set<String> generated, boolean synced) {
-        Set<String> entries = synced ? new TreeSet<>() : recordedEntries(secret);
+    static void mark(JsonObject secret, JsonObject template, Set<String> generated) {
+        Set<String> entries = new TreeSet<>();
         MAPS.forEach(map -> read(template, map).keySet().forEach(key -> entries.add(map + "/" + key)));
         put(secret, "annotations", KEYS, String.join(",", generated));
         if (entries.isEmpty()) {

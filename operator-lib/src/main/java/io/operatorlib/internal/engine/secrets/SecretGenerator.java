@@ -6,18 +6,14 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.SecretNeed;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.SecretNeed;
-import io.operatorlib.internal.engine.fields.ManagedFields;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.Snapshot;
@@ -25,13 +21,16 @@ import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.ManagedFields;
+import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.formats.earlier.RotationRecords;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
-import io.operatorlib.internal.kube.Remembered;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.steps.Step;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
@@ -42,7 +41,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
@@ -52,8 +50,8 @@ import org.slf4j.Logger;
  * and the Secret itself if it is {@linkplain UnownedSecrets no child}. Only then can later steps start pods that use the values.
  *
  * <p><b>Guarantees.</b> Only a {@link SecretRotation} overwrites a random value. A remembered key is generated again only if it is renewable.
- * A Secret that a user has supplied is used, and not changed. The permissions to get and create Secrets suffice, unless an existing
- * one is to get a further random value, or to be retained or synced.
+ * A Secret that a user has supplied is used, and not changed. The permissions to get and create Secrets suffice until an existing
+ * one has to change.
  */
 public final class SecretGenerator<S, T> {
     /** How late the reconciler sees a change of a Secret that no watch selects. */
@@ -67,7 +65,7 @@ public final class SecretGenerator<S, T> {
     private final Writer writer;
     private final Supplier<RandomGenerator> random;
     private final List<WatchSelector> observed;
-    private final Rules rules;
+
     private final SecretHolders holders;
     private final ProtectedKeys keys;
     private final EarlierVolumes volumes;
@@ -77,7 +75,7 @@ public final class SecretGenerator<S, T> {
         this.objects = objects;
         this.caches = objects.caches();
         this.writer = objects.writer();
-        this.rules = objects.writer().rules();
+
         this.holders = new SecretHolders(KindRef.of(controller.kind()), objects);
         this.random = random;
         this.observed = UnownedSecrets.selectors(controller);
@@ -113,12 +111,7 @@ public final class SecretGenerator<S, T> {
         if (workload == null || !volumes.mayBeNew(workload, from.meta())) {
             return;
         }
-        if (lapses(from)
-                && Owners.include(
-                        objects.desired(workload.object(), from).json(),
-                        from.meta().uid())) {
-            return; // it is neither created nor adopted any more
-        }
+
         for (ResourceKey key : workload.secrets()) {
             var target = new ObjectRef(SECRETS, key);
             boolean known = !keys.remembered(attempt, target, from).isEmpty();
@@ -170,32 +163,28 @@ public final class SecretGenerator<S, T> {
             return;
         }
         String doubt = "the volumes of " + workload.key().name() + " may need the values of " + former.get();
-        if (rules.keeps(FormerBehavior.NO_SECRET_IS_RENAMED)
-                || plannedFor(secret.key(), plan, from.meta()).stream().anyMatch(GeneratedSecret::isRetained)) {
+        if (plannedFor(secret.key(), plan, from.meta()).stream().anyMatch(GeneratedSecret::isRetained)) {
             throw new StepRefusedException(
-                    lapses(from) ? StepRefusedException.DELETING : StepRefusedException.SECRET_LOST,
+                    StepRefusedException.SECRET_LOST,
                     doubt + ": copy them into " + secret + ", go back to the former name, or remove the annotation "
                             + Remembered.annotation(keys.memoryOf(former.get(), from))
                             + " from this resource to accept new values");
         }
-        if (!lapses(from)) {
-            EarlierVolumes.warn(attempt, secret, doubt);
-        }
+        EarlierVolumes.warn(attempt, secret, doubt);
     }
 
     /**
      * Shows a cleanup the retained Secrets that a restore has given new UIDs.
      *
-     * @param generating the steps that generate them
      * @throws StaleObservationException if the cleanup was planned without one of them
      */
-    public void showRestored(ReconcileAttempt attempt, Supplier<List<Step>> generating, Snapshot<S, T> from) {
+    public void showRestored(ReconcileAttempt attempt, List<Step> plan, Snapshot<S, T> from) {
         if (observed.isEmpty()
                 || objects.memory().read(attempt, from).values().keySet().stream()
                         .noneMatch(key -> key.startsWith("secrets."))) {
             return;
         }
-        List<Step> plan = generating.get();
+
         for (Step step : plan) {
             if (step instanceof Step.Generate generate
                     && generate.secret().isRetained()
@@ -205,36 +194,8 @@ public final class SecretGenerator<S, T> {
         }
     }
 
-    /** Throws what the generation of a Secret would throw after the present one was deleted. */
-    public void checkSuccessor(ReconcileAttempt attempt, ResourceKey key, List<Step> plan, Snapshot<S, T> from) {
-        plannedFor(key, plan, from.meta()).stream()
-                .findFirst()
-                .ifPresent(secret -> new Generation(attempt, secret, plan, from).tryCreation());
-    }
-
-    /** Tells whether a plan was made without values that it generates, and that the next observation will have. */
-    public boolean areUnseen(ReconcileAttempt attempt, Stream<Step> plan, Snapshot<?, ?> from) {
-        return attempt.hasGenerated()
-                || (!observed.isEmpty()
-                        && plan.anyMatch(step ->
-                                step instanceof Step.Generate generate && !exists(attempt, generate.secret(), from)));
-    }
-
-    /** Tells whether a Secret has all its values. */
-    public boolean exists(ReconcileAttempt attempt, GeneratedSecret secret, Snapshot<?, ?> from) {
-        return find(attempt, objects.desired(secret.template(), from).target())
-                .filter(live -> !Json.deleting(live)
-                        && Json.object(live, "data").keySet().containsAll(secret.keys()))
-                .isPresent();
-    }
-
     private Optional<JsonObject> find(ReconcileAttempt attempt, ObjectRef target) {
         return cached(attempt, target).or(() -> writer.client().find(SECRETS, target.key()));
-    }
-
-    /** Tells whether the present step belongs to a deleted resource, and is no part of its cleanup. */
-    private static boolean lapses(Snapshot<?, ?> from) {
-        return from.meta().deleting() && !from.cleanup().getAsBoolean();
     }
 
     /** The Secret as this plan has left it, or from any cache of whole Secrets; empty if the API server has to be asked. */
@@ -249,7 +210,7 @@ public final class SecretGenerator<S, T> {
                 .map(StoredObject::json);
     }
 
-    /** What a plan generates under one name, now or when it has finished waiting. */
+    /** What a plan generates under one name. */
     static List<GeneratedSecret> plannedFor(ResourceKey key, List<Step> plan, Meta resource) {
         return plan.stream()
                 .filter(Step.Generate.class::isInstance)
@@ -274,7 +235,7 @@ public final class SecretGenerator<S, T> {
 
         Generation(ReconcileAttempt attempt, GeneratedSecret secret, List<Step> plan, Snapshot<S, T> from) {
             this.attempt = attempt;
-            this.secret = rules.syncsSecrets() ? secret.synced() : secret;
+            this.secret = secret;
             this.plan = plan;
             this.from = from;
             DesiredObject desired = objects.desired(secret.template(), from);
@@ -301,21 +262,15 @@ public final class SecretGenerator<S, T> {
                             settled && missing(cached).isEmpty() && goal(cached).equals(cached))
                     .or(() -> writer.client().find(target.kind(), target.key()))
                     .orElseGet(JsonObject::new);
-            if (live.isEmpty() && lapses(from)) {
-                throw new StepRefusedException(
-                        StepRefusedException.DELETING,
-                        "the resource is being deleted, so only its cleanup can generate a Secret");
-            }
+
             check(live, known);
-            if (lapses(from) && missing(live).isEmpty() && !isOurs(live)) {
-                return false; // a cleanup may have let go of the user's Secret, and wait until it is no longer observed
-            }
+
             boolean rotates = live.isEmpty() && attempt.hasWritten(target);
             if (!rotates && !missing(live).isEmpty() && isWatched(template)) {
                 attempt.noteGenerated();
             }
             checkLifetime(live);
-            boolean changed = live.isEmpty() ? create() : (!leavesMetadataToHolder(live) && update(live, known));
+            boolean changed = live.isEmpty() ? create() : update(live, known);
             JsonObject result = attempt.result(target).orElse(live);
             boolean unseen = isWatched(result) ? !Owners.include(result, uid) : isWatched(template);
             if (unseen || !secret.isRenewable()) {
@@ -326,7 +281,14 @@ public final class SecretGenerator<S, T> {
             if (!live.isEmpty() && !Owners.include(live, uid) && (shown || Owners.include(result, uid))) {
                 attempt.foundUnseen(target);
             }
-            return shown || changed;
+            return forgetRotation() || shown || changed;
+        }
+
+        /** The Secret exists, so an interrupted rotation of an earlier format has nothing left to guard. */
+        private boolean forgetRotation() {
+            return !from.meta().deleting()
+                    && RotationRecords.mayBeIn(from.object())
+                    && objects.remember(attempt, objects.keyOf(RotationRecords.TOPIC, target.key(), from), null, from);
         }
 
         /** A Secret that exists already is not refused, because that would stop a running application from being repaired. */
@@ -335,7 +297,7 @@ public final class SecretGenerator<S, T> {
                 return;
             }
             String problem = "it is deleted with its resource, but the claims of its pods stay: add .retained()";
-            if (rules.requiresSecretsToOutliveClaims() && live.isEmpty()) {
+            if (live.isEmpty()) {
                 throw new StepRefusedException(
                         StepRefusedException.SECRET_PROTECTED,
                         problem + ", or .renewable() if no data depends on its values");
@@ -344,8 +306,7 @@ public final class SecretGenerator<S, T> {
         }
 
         private boolean leavesClaims(EarlierVolumes.Workload workload) {
-            return workload.leavesClaims()
-                    || (rules.countsMountedClaims() && volumes.mountsLastingClaim(workload, plan, from.meta()));
+            return workload.leavesClaims() || volumes.mountsLastingClaim(workload, plan, from.meta());
         }
 
         boolean showRestored() {
@@ -407,55 +368,24 @@ public final class SecretGenerator<S, T> {
             }
         }
 
-        /**
-         * Resources may share a Secret that is nobody's child, as long as they do not overwrite each other. With the rules of 0.2.0,
-         * that includes each retained Secret.
-         */
+        /** Resources may share a Secret that is nobody's child, as long as they do not overwrite each other. */
         private void checkHolder(JsonObject live) {
-            boolean alone = Owners.include(template, uid) || (exclusive && !toleratesSharing());
-            if (alone
-                    || (secret.isSynced()
-                            && !SecretDocument.matches(live, template)
-                            && !leavesMetadataToHolder(live))) {
-                holders.findOther(target, live, from.meta(), alone || exclusive).ifPresent(holder -> {
+            boolean alone = Owners.include(template, uid) || exclusive;
+            if (alone || !SecretDocument.matches(live, template)) {
+                holders.findOther(target, live, from.meta(), alone).ifPresent(holder -> {
                     throw Owners.taken(target, "and belongs to " + holder);
                 });
-            } else if (exclusive && isHeldByAnother(live)) {
-                warnOnce("several resources share its values, which Defaults.V0_3 refuses. If you intend that, give it"
-                        + " a plain V1ObjectMeta. Otherwise give each resource a Secret with its own name");
             }
-        }
-
-        private boolean toleratesSharing() {
-            return rules.sharesRetainedSecrets() && secret.rotationRequest().isEmpty();
-        }
-
-        /** A new release may change a label while the holder is paused. Only other values are a conflict. */
-        private boolean leavesMetadataToHolder(JsonObject live) {
-            return toleratesSharing()
-                    && secret.isSynced()
-                    && Owners.references(live).isEmpty()
-                    && !SecretDocument.matches(live, template)
-                    && SecretDocument.hasFixedValues(live, template)
-                    && missing(live).isEmpty()
-                    && isHeldByAnother(live);
         }
 
         private boolean isHeldByAnother(JsonObject live) {
             return holders.findOther(target, live, from.meta(), exclusive).isPresent();
         }
 
-        void tryCreation() {
-            users().forEach(workload -> volumes.check(attempt, target, workload, from));
-            JsonObject json = template.deepCopy();
-            draw(json);
-            writer.tryCreation(target, json, /* withinQuota= */ false);
-        }
-
         private boolean create() {
             JsonObject json = template.deepCopy();
             draw(json);
-            SecretDocument.mark(json, template, new TreeSet<>(secret.keys()), secret.isSynced());
+            SecretDocument.mark(json, template, new TreeSet<>(secret.keys()));
             if (!secret.isRenewable()) {
                 EarlierVolumes.mark(json, uid, users());
             }
@@ -468,7 +398,7 @@ public final class SecretGenerator<S, T> {
 
         /** What the operator's own Secret is to become, apart from the values that have yet to be drawn. */
         private JsonObject goal(JsonObject live) {
-            JsonObject goal = SecretDocument.update(live, template, secret.isSynced());
+            JsonObject goal = SecretDocument.update(live, template);
             Set<String> generated = keys.of(attempt, target, live, from);
             generated.addAll(secret.keys());
             for (String key : generated) {
@@ -486,19 +416,14 @@ public final class SecretGenerator<S, T> {
                 SecretDocument.removeOwner(goal, uid);
             }
             SecretRotation.record(goal, secret, uid);
-            // the marks alone are no reason for a patch that the roles may not allow
-            if (!goal.equals(live) || !missing(live).isEmpty() || secret.isSynced() || applied.isPresent()) {
-                SecretDocument.mark(goal, template, generated, secret.isSynced());
-            }
+            SecretDocument.mark(goal, template, generated);
             return goal;
         }
 
         private boolean update(JsonObject live, Set<String> known) {
             JsonObject goal = isOurs(live) ? goal(live) : live.deepCopy();
             ProtectedKeys.requireKept(target, keys.of(attempt, target, live, from), live, goal);
-            if (isOurs(live) && !SecretDocument.matches(goal, template)) {
-                warnOnce("its labels, annotations or fixed values differ from the plan: add .synced() to update them");
-            }
+
             boolean rotates = isOurs(live) && SecretRotation.isDue(live, secret, uid);
             if (rotates) {
                 secret.keys().forEach(Json.object(goal, "data")::remove);
@@ -548,9 +473,7 @@ public final class SecretGenerator<S, T> {
                 }
                 if (e.code() != 403
                         || !missing(live).isEmpty()
-                        || (!onlyRecord
-                                && (secret.isSynced()
-                                        || secret.rotationRequest().isPresent()))
+                        || !onlyRecord
                         || (secret.isRetained() && Owners.include(live, uid))) {
                     throw e;
                 }

@@ -6,11 +6,11 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.internal.engine.objects.StepTargets;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
-import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.steps.Step;
 import java.util.HashSet;
 import java.util.List;
 
@@ -30,10 +30,8 @@ public final class SecretRotation {
         var deleted = new HashSet<ResourceKey>();
         var rotated = new HashSet<ResourceKey>();
         for (Step step : plan) {
-            if (step instanceof Step.Delete || step instanceof Step.DeleteWithPropagation) {
-                StepTargets.observed(step)
-                        .filter(target -> target.type() == V1Secret.class)
-                        .ifPresent(target -> deleted.add(target.key()));
+            if (step instanceof Step.Delete delete && delete.target().type() == V1Secret.class) {
+                deleted.add(delete.target().key());
             } else if (step instanceof Step.Generate generate) {
                 GeneratedSecret secret = generate.secret();
                 ResourceKey key = StepTargets.key(secret.template(), BuiltInKinds.of(V1Secret.class), resource);

@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine.secrets;
 
 import io.operatorlib.ResourceKey;
-import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
@@ -9,6 +8,7 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UnownedSecrets;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.Step;
 import java.util.List;
 import java.util.Map;
 

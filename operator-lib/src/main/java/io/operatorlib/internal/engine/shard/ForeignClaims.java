@@ -5,6 +5,7 @@ import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.CacheReadiness;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.formats.ClaimFormat;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
 import io.operatorlib.internal.kube.KindRef;

@@ -10,6 +10,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
 import java.util.Collections;
@@ -84,7 +85,7 @@ public final class Releases {
     }
 
     private End release(ObjectRef resource, String version, ReconcileAttempt attempt) {
-        attempt.begin("Release from the shard");
+        attempt.begin(StepName.of("Release from the shard"));
         try {
             client.mergePatch(
                     resource.kind(), resource.key(), shard.format().patch(version, "", shard.name()), fieldManager);

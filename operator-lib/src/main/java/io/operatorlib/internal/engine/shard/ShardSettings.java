@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.shard;
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.formats.ClaimFormat;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ListQuery;
@@ -26,13 +27,7 @@ public record ShardSettings(String name, ResourceSelector selector, LeaderElecti
 
     /** The election among the replicas of this shard. */
     public LeaderElection election() {
-        return new LeaderElection(
-                unsharded.name() + "-" + name,
-                unsharded.namespace(),
-                unsharded.duration(),
-                unsharded.retry(),
-                unsharded.identity(),
-                unsharded.exclusive());
+        return unsharded.ofShard(name);
     }
 
     /** The labels of the resources that this shard holds. */

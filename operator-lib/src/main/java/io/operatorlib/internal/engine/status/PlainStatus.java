@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Condition;
 import io.operatorlib.Outcome;
-import io.operatorlib.internal.engine.fields.StatusOwners;
+import io.operatorlib.internal.fields.StatusOwners;
 import io.operatorlib.internal.json.Json;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

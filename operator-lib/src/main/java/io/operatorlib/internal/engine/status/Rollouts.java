@@ -2,10 +2,10 @@ package io.operatorlib.internal.engine.status;
 
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.caches.Caches;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;

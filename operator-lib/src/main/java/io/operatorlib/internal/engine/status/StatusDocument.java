@@ -6,11 +6,9 @@ import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
-import io.operatorlib.internal.engine.fields.StatusOwners;
+import io.operatorlib.internal.fields.StatusOwners;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.RememberedValues;
 import io.operatorlib.internal.kube.Texts;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -56,7 +54,7 @@ public final class StatusDocument {
     private final boolean open;
     private final long generation;
     private final Instant now;
-    private final Rules rules;
+
     private final Map<String, JsonObject> reported = new LinkedHashMap<>();
     private JsonObject fields;
     private boolean complete;
@@ -69,20 +67,14 @@ public final class StatusDocument {
      * @param generation the generation that was observed
      */
     StatusDocument(
-            JsonObject stored,
-            StatusOwners owners,
-            Predicate<String> own,
-            boolean open,
-            long generation,
-            Instant now,
-            Rules rules) {
+            JsonObject stored, StatusOwners owners, Predicate<String> own, boolean open, long generation, Instant now) {
         this.stored = stored;
         this.owners = owners;
         this.own = own;
         this.open = open;
         this.generation = generation;
         this.now = now;
-        this.rules = rules;
+
         this.fields = withoutConditions(stored);
     }
 
@@ -93,9 +85,7 @@ public final class StatusDocument {
      * @param status the fields of the plan, which may have conditions of their own; null if it has no status
      */
     void plan(@Nullable JsonObject status, List<Condition> conditions) {
-        if (status == null && rules.keeps(FormerBehavior.CONDITIONS_REPLACE_THE_STATUS)) {
-            status = new JsonObject();
-        }
+
         complete = status != null
                 || (!conditions.isEmpty()
                         && fields.keySet().stream().noneMatch(name -> !name.equals(GENERATION) && owners.wrote(name)));

@@ -6,6 +6,8 @@ import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.ValueInternals;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
@@ -13,12 +15,11 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.caches.Caches;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.fields.AdoptedFields;
-import io.operatorlib.internal.engine.fields.StatusOwners;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.write.NoOpWriteCache;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.AdoptedFields;
+import io.operatorlib.internal.fields.StatusOwners;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -26,6 +27,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -48,6 +50,8 @@ import org.slf4j.Logger;
 public final class StatusWriter<S, T> {
     /** The effect that a status write is in a result. */
     public static final String STATUS = "Status";
+
+    private static final StepName STEP = StepName.of(STATUS);
 
     private static final int UNPROCESSABLE = 422;
 
@@ -132,12 +136,12 @@ public final class StatusWriter<S, T> {
      */
     public Written write(
             ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Outcome outcome, ReconcileResult result) {
-        attempt.begin(STATUS);
+        attempt.begin(STEP);
         boolean failed = outcome instanceof Outcome.Failed;
         boolean silent = isSilent(plan);
         Optional<Failure> pending = failed ? Optional.empty() : answers.findPending(from.seen());
         boolean hasNews = failed
-                || !plan.steps().isEmpty()
+                || plan.hasSteps()
                 || StatusDocument.hasReason(
                         Json.object(from.object(), "status"),
                         Condition.RECONCILED,
@@ -156,17 +160,17 @@ public final class StatusWriter<S, T> {
             if (e.conflict()) {
                 return Written.of(result.withoutStatus(new End.Stale(e.status())));
             }
-            var failure = Failure.of(STATUS, e);
+            var failure = Failure.of(STEP, e);
             return PASSING.contains(e.code())
                     ? Written.of(result.withoutStatus(new End.Failed(failure)))
                     : refused(attempt, from, outcome, result, failure);
         } catch (StaleObservationException e) {
             return Written.of(result.withoutStatus(new End.Stale(String.valueOf(e.getMessage()))));
         } catch (KubeApi.NoReplyException e) {
-            return Written.of(result.withoutStatus(new End.Failed(Failure.of(STATUS, e))));
+            return Written.of(result.withoutStatus(new End.Failed(Failure.of(STEP, e))));
         } catch (RuntimeException e) {
             scheduler.caught("the status of " + attempt.key(), e);
-            return refused(attempt, from, outcome, result, Failure.of(STATUS, e));
+            return refused(attempt, from, outcome, result, Failure.of(STEP, e));
         }
     }
 
@@ -218,9 +222,7 @@ public final class StatusWriter<S, T> {
 
     private Written refused(
             ReconcileAttempt attempt, Snapshot<S, T> from, Outcome outcome, ReconcileResult result, Failure why) {
-        var reported = outcome instanceof Outcome.Failed failed
-                ? failed
-                : new Outcome.Failed(why.step(), why.reason(), why.message(), scheduler.now(), 1);
+        var reported = outcome instanceof Outcome.Failed failed ? failed : why.toOutcome(scheduler.now(), 1);
         Report report = writeWithoutPlan(attempt, Optional.of(from.object()), reported);
         var after = switch (report) {
             case WRITTEN -> failed(result, why).withEffect(STATUS);
@@ -357,8 +359,7 @@ public final class StatusWriter<S, T> {
                 type -> owners.ownsCondition(type, reportedTypes::contains),
                 form.isOpen(),
                 generation,
-                scheduler.now(),
-                writer.rules());
+                scheduler.now());
         if (!isSilent(plan)) {
             JsonObject planned = encodeStatus(plan);
             Optional.ofNullable(planned)
@@ -372,7 +373,7 @@ public final class StatusWriter<S, T> {
         complete(document, attempt, object, generation, outcome);
         pendingPoll
                 .filter(any -> form.isOpen())
-                .map(poll -> new Outcome.Failed(poll.step(), poll.reason(), poll.message(), scheduler.now(), 1))
+                .map(poll -> poll.toOutcome(scheduler.now(), 1))
                 .ifPresent(poll -> document.awaitPoll(poll, isHarmless(poll)));
         return document.json();
     }
@@ -445,7 +446,7 @@ public final class StatusWriter<S, T> {
     private boolean isHarmless(Outcome outcome) {
         try {
             return outcome instanceof Outcome.Failed failed
-                    && !Failure.countsOthers(failed.message())
+                    && ValueInternals.failureOf(failed).alone()
                     && readyDespite.test(failed);
         } catch (RuntimeException e) {
             LOG.warn("the test of ControllerOptions.readyDespite has thrown an exception", e);

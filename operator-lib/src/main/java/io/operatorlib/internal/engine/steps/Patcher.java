@@ -2,21 +2,21 @@ package io.operatorlib.internal.engine.steps;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.Step;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.fields.NamedItems;
-import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.secrets.ProtectedKeys;
 import io.operatorlib.internal.engine.write.NoOpWriteCache;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.NamedItems;
+import io.operatorlib.internal.fields.OwnAnnotations;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.Step;
 import java.util.Map;
 import java.util.Optional;
 

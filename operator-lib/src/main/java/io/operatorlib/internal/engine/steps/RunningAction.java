@@ -11,11 +11,11 @@ import io.operatorlib.ObjectKind;
 import io.operatorlib.PodClient;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.fields.OwnAnnotations;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -66,7 +66,7 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         return writer.client().podsForAction(this::permit);
     }
 
-    /** The fence decides whether the Lease also limits the wait for a command. */
+    /** The Lease does not limit the wait for a command, because Kubernetes cannot cancel one. */
     private ApiRequest permit(ApiRequest request) {
         checkRunning();
         Duration untilDeadline = attempt.untilDeadline();
@@ -74,7 +74,7 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         if (!PodRequests.isCommand(request)) {
             return request.within(certain);
         }
-        boolean hasMargin = !PodRequests.isLimitedByLease(request) && untilDeadline.compareTo(MARGIN) > 0;
+        boolean hasMargin = untilDeadline.compareTo(MARGIN) > 0;
         return PodRequests.limitWait(
                 request, hasMargin ? untilDeadline.minus(MARGIN) : untilDeadline, PodRequests.Limit.ACTION);
     }

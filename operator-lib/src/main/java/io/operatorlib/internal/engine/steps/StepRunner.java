@@ -2,19 +2,13 @@ package io.operatorlib.internal.engine.steps;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ExternalAction;
-import io.operatorlib.Step;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.DeprecatedTypes;
-import io.operatorlib.internal.compat.DeprecatedTypes.RegisteredHandler;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredHandler;
 import io.operatorlib.internal.engine.attempt.ActionError;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.markers.DryRunCreation;
-import io.operatorlib.internal.engine.markers.ExternalApply;
-import io.operatorlib.internal.engine.markers.ExternalPrune;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.VerifiedApplies;
 import io.operatorlib.internal.engine.objects.WorkloadApplier;
@@ -30,6 +24,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.Step;
 import io.operatorlib.spi.Scheduler;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +37,7 @@ import java.util.function.BooleanSupplier;
  * Deletes and patches name the UID of the observed object, so they cannot reach a successor of its name.
  */
 public final class StepRunner<S, T> {
-    private final List<RegisteredHandler<S, T>> handlers;
+    private final List<DeclaredHandler<S, T>> handlers;
     private final Codec codec;
     private final ObjectWriter objects;
     private final Writer writer;
@@ -100,23 +95,22 @@ public final class StepRunner<S, T> {
             return objects.remember(attempt, remember.key(), remember.value(), from);
         }
         if (step instanceof Step.Patch patch) {
-            return patcher.patch(attempt, patch.target(), patch.patch(), false, from);
-        }
-        if (step instanceof Step.PatchItems patch) {
-            return patcher.patch(attempt, patch.target(), patch.patch(), true, from);
+            return patcher.patch(attempt, patch.target(), patch.patch(), patch.mergesItems(), from);
         }
         if (step instanceof Step.Delete delete) {
-            return delete(attempt, delete, DeletionPropagation.BACKGROUND, plan, from);
+            return delete(attempt, delete, plan, from);
         }
-        if (step instanceof Step.DeleteWithPropagation delete) {
-            return delete(attempt, new Step.Delete(delete.target(), null, null), delete.propagation(), plan, from);
-        }
-        ExternalAction action = DeprecatedTypes.actionOf((Step.Perform) step);
-        if (action instanceof DryRunCreation tried) {
+        if (step instanceof Step.DryRun tried) {
             tryCreation(attempt, tried, from);
             return false;
         }
-        return perform(attempt, action, from);
+        if (step instanceof Step.Action call) {
+            return perform(attempt, call.action(), from);
+        }
+        if (step instanceof Step.ApplyExternal || step instanceof Step.PruneExternal) {
+            throw new IllegalStateException("the controller has no external system: add .manages(...)");
+        }
+        throw new IllegalArgumentException("no single step: " + step.name(objects.targets()));
     }
 
     /**
@@ -145,18 +139,6 @@ public final class StepRunner<S, T> {
         });
     }
 
-    /** Tells whether an apply would change nothing. */
-    public boolean isApplied(
-            ReconcileAttempt attempt, KubernetesObject object, boolean autoscaled, Snapshot<S, T> from) {
-        DesiredObject desired = objects.desired(object, from);
-        Optional<JsonObject> live = objects.live(attempt, desired.target()).filter(found -> !Json.deleting(found));
-        return live.isPresent()
-                && objects.isApplied(
-                        autoscaled ? workloads.withPresentReplicas(desired, live, Optional.empty()) : desired,
-                        live.get(),
-                        from.meta());
-    }
-
     /** A cleanup is planned again while it waits for its Jobs, so it must recognize the children that it has created. */
     private boolean createOnce(ReconcileAttempt attempt, KubernetesObject object, Snapshot<S, T> from) {
         DesiredObject desired = objects.desired(object, from);
@@ -172,7 +154,7 @@ public final class StepRunner<S, T> {
     }
 
     /** See {@link io.operatorlib.Plan#dryRun}. */
-    private void tryCreation(ReconcileAttempt attempt, DryRunCreation tried, Snapshot<S, T> from) {
+    private void tryCreation(ReconcileAttempt attempt, Step.DryRun tried, Snapshot<S, T> from) {
         KubernetesObject object = tried.object();
         DesiredObject desired = objects.desired(object, from);
         try {
@@ -183,12 +165,8 @@ public final class StepRunner<S, T> {
         }
     }
 
-    private boolean delete(
-            ReconcileAttempt attempt,
-            Step.Delete step,
-            DeletionPropagation propagation,
-            List<Step> plan,
-            Snapshot<S, T> from) {
+    private boolean delete(ReconcileAttempt attempt, Step.Delete step, List<Step> plan, Snapshot<S, T> from) {
+
         Optional<ObjectRef> known = objects.targets().target(step.target());
         if (known.isEmpty()) {
             return false;
@@ -213,7 +191,7 @@ public final class StepRunner<S, T> {
                 .uid(uid)
                 .resourceVersion(step.resourceVersion())
                 .grace(step.grace())
-                .propagation(propagation); // by default the API server would orphan the pods of a Job
+                .propagation(step.propagation()); // by default the API server would orphan the pods of a Job
         try {
             writer.delete(attempt, target, options, uid);
         } catch (ApiException e) {
@@ -241,8 +219,8 @@ public final class StepRunner<S, T> {
     }
 
     private boolean perform(ReconcileAttempt attempt, ExternalAction action, Snapshot<S, T> from) throws Exception {
-        for (RegisteredHandler<S, T> registered : handlers) {
-            if (registered.accepts(action)) {
+        for (DeclaredHandler<S, T> registered : handlers) {
+            if (registered.family().isInstance(action)) {
                 attempt.allow(registered.deadline());
                 try (var running = new RunningAction(attempt, writer, codec, from.meta())) {
                     registered.handler().handle(action, from.seen(), running);
@@ -254,10 +232,8 @@ public final class StepRunner<S, T> {
                 return true;
             }
         }
-        if (action instanceof ExternalApply || action instanceof ExternalPrune) {
-            throw new IllegalStateException("the controller has no external system: add .manages(...)");
-        }
-        throw new IllegalStateException("no handler is registered for "
-                + DeprecatedTypes.classOf(action).getSimpleName() + ": add .handles(...)");
+
+        throw new IllegalStateException(
+                "no handler is registered for " + action.getClass().getSimpleName() + ": add .handles(...)");
     }
 }

@@ -7,9 +7,9 @@ import com.google.common.base.Utf8;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.markers.RefusedWrite;
 import io.operatorlib.internal.formats.DataRecords;
-import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.steps.Step;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -79,11 +79,11 @@ record DataGuard(
     }
 
     /** Empty if a missing object may be created. */
-    Optional<RefusedWrite> refuseCreation(String name) {
+    Optional<Step.RefuseExternal> refuseCreation(String name) {
         if (!mayHaveHadData(name)) {
             return Optional.empty();
         }
-        return Optional.of(new RefusedWrite(
+        return Optional.of(new Step.RefuseExternal(
                 "the creation of the " + kind + " " + name,
                 StepRefusedException.OBJECT_LOST,
                 "it has existed, and may have had data: restore it with the owner key " + owner
@@ -100,8 +100,8 @@ record DataGuard(
                 && findId(value).filter(id -> !id.equals(stored)).isPresent();
     }
 
-    RefusedWrite refuseReplaced(String name) {
-        return new RefusedWrite(
+    Step.RefuseExternal refuseReplaced(String name) {
+        return new Step.RefuseExternal(
                 "the check of the " + kind + " " + name,
                 StepRefusedException.OBJECT_LOST,
                 "it has another ID, so it was deleted and created again, and its data may be lost. If you have restored it from a dump,"
@@ -115,8 +115,8 @@ record DataGuard(
     }
 
     /** @param names those that may not be pruned */
-    RefusedWrite refusePruning(List<String> names) {
-        return new RefusedWrite(
+    Step.RefuseExternal refusePruning(List<String> names) {
+        return new Step.RefuseExternal(
                 "the deletion of the " + kind + " " + names.get(0),
                 StepRefusedException.OBJECT_UNKNOWN,
                 "this resource has no record of it, so it may be newer than a restored resource: add it to the spec, or delete it by hand"
@@ -143,7 +143,7 @@ record DataGuard(
     }
 
     /** Empty if the resource has room for the records that it lacks. */
-    static Optional<RefusedWrite> refuseOverflow(Collection<String> keys, Map<String, String> annotations) {
+    static Optional<Step.RefuseExternal> refuseOverflow(Collection<String> keys, Map<String, String> annotations) {
         List<String> added = keys.stream()
                 .map(key -> Remembered.PREFIX + key)
                 .filter(name -> !annotations.containsKey(name))
@@ -158,8 +158,8 @@ record DataGuard(
         if (added.size() <= fitting) {
             return Optional.empty();
         }
-        return Optional.of(new RefusedWrite(
-                "the recording of the external objects",
+        return Optional.of(new Step.RefuseExternal(
+                Step.RecordExternal.WORK,
                 StepRefusedException.TOO_MANY_OBJECTS,
                 added.size()
                         + " further objects hold data, but the annotations of this resource have room for the records of "

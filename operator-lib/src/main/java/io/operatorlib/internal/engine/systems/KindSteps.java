@@ -4,21 +4,18 @@ import com.google.common.hash.Hashing;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionContext;
-import io.operatorlib.Step;
 import io.operatorlib.external.Comparison;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
-import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.markers.ExternalApply;
-import io.operatorlib.internal.engine.markers.RecordChanges;
-import io.operatorlib.internal.engine.markers.RunOnce;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.external.ExternalWrite;
+import io.operatorlib.internal.external.Listing;
 import io.operatorlib.internal.formats.DataRecords;
-import io.operatorlib.internal.kube.Remembered;
-import io.operatorlib.internal.kube.RememberedValues;
-import io.operatorlib.internal.queue.Shares.Share;
+import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.formats.RememberedValues;
+import io.operatorlib.internal.steps.Step;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -57,7 +54,6 @@ final class KindSteps<S, T, D> {
     private final Map<String, Comparison> comparisons = new HashMap<>();
     private Listing latest;
     private String uneditedVersion = "";
-    private boolean writes;
 
     KindSteps(ManagedKind<S, T, D> managed, Snapshot<S, T> from, Listing listed) {
         this.managed = managed;
@@ -79,8 +75,8 @@ final class KindSteps<S, T, D> {
     }
 
     /** Adds the changes of a wanted object's records that are needed before the plan runs. */
-    void addRecords(ExternalApply object, Map<String, @Nullable String> changes) {
-        String name = object.name();
+    void addRecords(Step.ApplyExternal object, Map<String, @Nullable String> changes) {
+        String name = object.objectName();
         if (listed.containsKey(name)) {
             guard.recordListed(name, findListed(name), () -> ExternalInternals.waits(compare(object)), changes);
         } else {
@@ -96,9 +92,9 @@ final class KindSteps<S, T, D> {
         return kind.type().cast(Objects.requireNonNull(listed.get(name)));
     }
 
-    private Comparison compare(ExternalApply object) {
+    private Comparison compare(Step.ApplyExternal object) {
         return comparisons.computeIfAbsent(
-                object.name(),
+                object.objectName(),
                 name -> ExternalInternals.compare(
                         kind, findListed(name), kind.type().cast(object.wanted())));
     }
@@ -108,28 +104,25 @@ final class KindSteps<S, T, D> {
      *
      * @param secret has the password, if the object has one
      */
-    Optional<String> apply(ExternalApply object, Optional<V1Secret> secret, List<Step> steps) {
-        String name = object.name();
+    Optional<String> apply(Step.ApplyExternal object, Optional<V1Secret> secret, List<Step> steps) {
+        String name = object.objectName();
         D wanted = kind.type().cast(object.wanted());
         Optional<String> password =
                 secret.flatMap(found -> readPassword(found, object.password().orElseThrow()));
         if (!listed.containsKey(name)) {
-            guard.refuseCreation(name)
-                    .ifPresentOrElse(
-                            refusal -> steps.add(DeprecatedTypes.stepOf(refusal)),
-                            () -> create(object, wanted, password, steps));
+            guard.refuseCreation(name).ifPresentOrElse(steps::add, () -> create(object, wanted, password, steps));
             return Optional.of(object + " exists");
         }
         if (guard.isReplaced(name, findListed(name))) {
-            steps.add(DeprecatedTypes.stepOf(guard.refuseReplaced(name)));
+            steps.add(guard.refuseReplaced(name));
             return Optional.of(object + " is accepted");
         }
         if (password.isPresent() && ExternalInternals.isUsable(compare(object))) {
             setPassword(name, stamp(secret.orElseThrow(), password.get()), password, steps);
         }
         if (ExternalInternals.needsUpdate(compare(object))) {
-            writes = true;
-            steps.add(DeprecatedTypes.stepOf(change(
+
+            steps.add(toStep(change(
                     "the update of ",
                     name,
                     wanted,
@@ -142,10 +135,10 @@ final class KindSteps<S, T, D> {
         return ExternalInternals.describeAwaited(compare(object)).map(awaited -> object + " " + awaited);
     }
 
-    private void create(ExternalApply object, D wanted, Optional<String> password, List<Step> steps) {
-        String name = object.name();
-        writes = true;
-        steps.add(DeprecatedTypes.stepOf(new ExternalWrite(
+    private void create(Step.ApplyExternal object, D wanted, Optional<String> password, List<Step> steps) {
+        String name = object.objectName();
+
+        steps.add(toStep(new ExternalWrite(
                 "the creation of " + object,
                 wanted,
                 this::takeTurn,
@@ -154,14 +147,14 @@ final class KindSteps<S, T, D> {
     }
 
     private void setPassword(String name, String stamp, Optional<String> password, List<Step> steps) {
-        writes |= !stamp.equals(remembered.get(keyOfPassword(name)));
+
         var change = change(
                 "the change of the password of ",
                 name,
                 stamp,
                 context -> managed.write(
                         from.seen(), password, context, (client, call) -> client.setPassword(call, name)));
-        steps.add(DeprecatedTypes.stepOf(new RunOnce(change, new Step.Remember(keyOfPassword(name), stamp))));
+        steps.add(new Step.WriteExternal(change, Optional.of(new Step.Remember(keyOfPassword(name), stamp))));
     }
 
     /** The listed objects that are not wanted. Where names are paths, a child comes before its parent. */
@@ -177,14 +170,14 @@ final class KindSteps<S, T, D> {
         List<String> known = unwanted.stream().filter(guard::mayPrune).toList();
         Map<String, @Nullable String> records = from.meta().deleting() ? Map.of() : guard.planPruning(known, wanted);
         if (!records.isEmpty()) {
-            steps.add(DeprecatedTypes.stepOf(new RecordChanges(records, /* prunes= */ true)));
+            steps.add(new Step.RecordExternal(records, /* prunes= */ true));
         }
-        writes |= !known.isEmpty();
-        known.forEach(name -> steps.add(DeprecatedTypes.stepOf(
-                change("the deletion of ", name, ExternalWrite.ABSENT, context -> delete(name, context)))));
+
+        known.forEach(name -> steps.add(
+                toStep(change("the deletion of ", name, ExternalWrite.ABSENT, context -> delete(name, context)))));
         if (known.size() < unwanted.size()) {
-            steps.add(DeprecatedTypes.stepOf(guard.refusePruning(
-                    unwanted.stream().filter(name -> !guard.mayPrune(name)).toList())));
+            steps.add(guard.refusePruning(
+                    unwanted.stream().filter(name -> !guard.mayPrune(name)).toList()));
         }
     }
 
@@ -215,13 +208,12 @@ final class KindSteps<S, T, D> {
                 .filter(key -> key.startsWith(prefixOfPasswords) && !kept.contains(key))
                 .forEach(key -> changes.put(key, null));
         if (!changes.isEmpty()) {
-            steps.add(DeprecatedTypes.stepOf(new RecordChanges(changes, /* prunes= */ false)));
+            steps.add(new Step.RecordExternal(changes, /* prunes= */ false));
         }
     }
 
-    /** The share of the workers that the whole plan needs for the added steps; empty if it needs none. */
-    Optional<Share> findShare() {
-        return writes ? managed.findShareOfPlan(from.seen()) : Optional.empty();
+    private static Step toStep(ExternalWrite write) {
+        return new Step.WriteExternal(write, Optional.empty());
     }
 
     private Optional<String> takeTurn() {
@@ -243,7 +235,7 @@ final class KindSteps<S, T, D> {
         });
     }
 
-    static Optional<String> readPassword(V1Secret secret, ExternalApply.Password place) {
+    static Optional<String> readPassword(V1Secret secret, Step.ApplyExternal.Password place) {
         return Optional.ofNullable(secret.getData())
                 .map(data -> data.get(place.key()))
                 .filter(bytes -> bytes.length > 0)

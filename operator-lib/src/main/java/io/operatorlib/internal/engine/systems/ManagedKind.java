@@ -11,13 +11,13 @@ import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.declarations.DeclaredPoll;
+import io.operatorlib.internal.declarations.NeededSecret;
+import io.operatorlib.internal.declarations.SystemSettings;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.declarations.DeclaredPoll;
-import io.operatorlib.internal.engine.declarations.NeededSecret;
-import io.operatorlib.internal.engine.declarations.SystemSettings;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.external.Listing;
 import io.operatorlib.internal.queue.Shares.Share;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class ManagedKind<S, T, D> {
     private final ExternalClient<D> client;
     private final CallPacer pacer;
     private final WriteTurns turns;
-    private final Rules rules;
+
     private final Scheduler scheduler;
     private final Observer<S, T> observer;
     private final Map<ResourceKey, Long> lastWrites = new ConcurrentHashMap<>();
@@ -79,10 +79,9 @@ public final class ManagedKind<S, T, D> {
             CallPacer pacer,
             WriteTurns turns,
             Scheduler scheduler,
-            Observer<S, T> observer,
-            Rules rules) {
+            Observer<S, T> observer) {
         this.turns = turns;
-        this.rules = rules;
+
         this.observer = observer;
         this.system = listing.system();
         this.kind = listing.kind();
@@ -121,29 +120,14 @@ public final class ManagedKind<S, T, D> {
         return system.server().isPresent();
     }
 
-    /**
-     * The places that the resource's server has for calls: half of the controller's, or all if the system declares no servers.
-     *
-     * @return empty if only the places of the controller limit the calls
-     */
-    public Optional<Share> findShare(Observed<S, T> seen, int ofController) {
-        if (hasServers()) {
-            return Optional.of(new Share(system.name(), findServer(seen), Math.max(1, ofController / 2)));
-        }
-        return rules.guardsServers() ? Optional.of(new Share(system.name(), "", ofController)) : Optional.empty();
-    }
-
-    /** Under the former rules, a plan with writes waits for its turn before its first step. */
-    Optional<Share> findShareOfPlan(Observed<S, T> seen) {
-        return rules.guardsServers() ? Optional.empty() : findShare(seen, turns.workers());
+    /** The places that the resource's server has for calls: half of the controller's, or all if the system declares no servers. */
+    public Share findShare(Observed<S, T> seen, int ofController) {
+        return new Share(system.name(), findServer(seen), hasServers() ? Math.max(1, ofController / 2) : ofController);
     }
 
     /** Completes "waiting until" for a write; empty if it may begin. */
     Optional<String> takeTurnForStep(Observed<S, T> seen) {
-        boolean mayBegin = !rules.guardsServers()
-                || turns.enterForStep(
-                        seen.meta().key(), findShare(seen, turns.workers()).orElseThrow());
-        return mayBegin
+        return turns.enterForStep(seen.meta().key(), findShare(seen, turns.workers()))
                 ? Optional.empty()
                 : Optional.of(system.name() + " has answered the writes for other resources");
     }
@@ -158,9 +142,7 @@ public final class ManagedKind<S, T, D> {
     /** Tells whether the listings of the resource's server keep timing out. */
     public boolean isSilent(ResourceKey resource) {
         Load load = loads.get(resource);
-        return rules.guardsServers()
-                && load != null
-                && pacer.countTimeouts(load.server()) >= (hasServers() ? SILENT_SERVER : SILENT_SYSTEM);
+        return load != null && pacer.countTimeouts(load.server()) >= (hasServers() ? SILENT_SERVER : SILENT_SYSTEM);
     }
 
     /** Notes that the listing of a resource has exceeded its deadline. */

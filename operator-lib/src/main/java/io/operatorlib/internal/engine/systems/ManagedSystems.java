@@ -5,11 +5,11 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.external.ExternalKind;
-import io.operatorlib.internal.compat.Rules;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.attempt.MissingAnswers;
-import io.operatorlib.internal.engine.declarations.Declarations;
-import io.operatorlib.internal.engine.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.spi.Scheduler;
@@ -39,16 +39,14 @@ public final class ManagedSystems<S, T> {
             WriteTurns turns,
             Scheduler scheduler,
             Observer<S, T> observer,
-            List<String> cleanups,
-            Rules rules) {
+            List<String> cleanups) {
         this.cleanups = cleanups;
         this.controller = controller;
         this.turns = turns;
         for (DeclaredPoll.ExternalObjects<S, T, ?> listing : controller.externalKinds()) {
             kinds.put(
                     listing.kind().type(),
-                    new ManagedKind<>(
-                            listing, pacers.apply(listing.system().name()), turns, scheduler, observer, rules));
+                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), turns, scheduler, observer));
         }
     }
 
@@ -87,10 +85,10 @@ public final class ManagedSystems<S, T> {
         return Collections.disjoint(cleanups, seen.meta().finalizers()) ? findNeeded(seen) : kinds.values().stream();
     }
 
-    /** The plan that the executor gets; empty if it has to wait for its turn at a server. Call {@link WriteTurns#leave} afterwards. */
-    public Optional<Plan<T>> expand(Plan<T> plan, Snapshot<S, T> from) {
+    /** The plan that the executor gets. Call {@link WriteTurns#leave} when that has run. */
+    public Plan<T> expand(Plan<T> plan, Snapshot<S, T> from) {
         if (kinds.isEmpty()) {
-            return Optional.of(plan);
+            return plan;
         }
         Observed<S, T> seen = from.seen();
         Optional<String> unknown = findNeeded(seen)
@@ -98,13 +96,13 @@ public final class ManagedSystems<S, T> {
                 .findFirst();
         if (unknown.isPresent() && seen.deleting()) {
             // a cleanup that has found no database would skip its last backup
-            return Optional.of(Plan.<T>withoutStatus().waitUntil(false, unknown.get()));
+            return Plan.<T>withoutStatus().waitUntil(false, unknown.get());
         }
         List<String> earlier =
                 cleanups.stream().filter(seen.meta().finalizers()::contains).toList();
         if (seen.deleting() && !earlier.isEmpty() && Collections.disjoint(earlier, controller.finalizers())) {
-            return Optional.of(Plan.<T>withoutStatus()
-                    .waitUntil(false, "the cleanup " + earlier.get(0) + " of another controller has ended"));
+            return Plan.<T>withoutStatus()
+                    .waitUntil(false, "the cleanup " + earlier.get(0) + " of another controller has ended");
         }
         var answers = MissingAnswers.of(controller);
         var expansion = new PlanExpansion<>(
@@ -112,18 +110,8 @@ public final class ManagedSystems<S, T> {
                 from,
                 Suppliers.memoize(() -> findSecrets(seen)),
                 answers.findFailed(seen).or(() -> answers.findPending(seen)));
-        var expanded = new Plan<>(
-                unknown.isPresent() ? null : plan.status(),
-                expansion.expandAll(plan.steps()),
-                plan.conditions(),
-                plan.events(),
-                plan.finalizers(),
-                plan.requeueAfter());
-        boolean mayRun = expansion
-                .findShare()
-                .map(server -> turns.enterForPlan(from.key(), server))
-                .orElse(true);
-        return mayRun ? Optional.of(expanded) : Optional.empty();
+        return ValueInternals.replace(
+                plan, unknown.isPresent() ? null : plan.status(), expansion.expandAll(ValueInternals.stepsOf(plan)));
     }
 
     /** All kinds; for a deleted resource, those whose objects are still to be deleted. */

@@ -2,18 +2,11 @@ package io.operatorlib.internal.engine.systems;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.ExternalAction;
-import io.operatorlib.Step;
 import io.operatorlib.external.ExternalKind;
-import io.operatorlib.internal.compat.DeprecatedTypes;
 import io.operatorlib.internal.engine.attempt.Failure;
-import io.operatorlib.internal.engine.markers.ExternalApply;
-import io.operatorlib.internal.engine.markers.ExternalPrune;
-import io.operatorlib.internal.engine.markers.RecordChanges;
-import io.operatorlib.internal.engine.markers.RefusedWrite;
-import io.operatorlib.internal.engine.markers.WaitUntil;
 import io.operatorlib.internal.engine.observe.Snapshot;
-import io.operatorlib.internal.queue.Shares.Share;
+import io.operatorlib.internal.external.Listing;
+import io.operatorlib.internal.steps.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the statements about external objects in one plan by actions and waits, which are all that the executor gets to see.
+ * Replaces the statements about external objects in one plan by writes and waits, which are all that the executor gets to see.
  *
  * <p><b>Flow.</b> The records of the wanted objects, in one write. Then successive applies of one kind → their writes → one wait, until a listing shows them all. So the number of
  * listings does not grow with the number of objects.
@@ -38,10 +31,9 @@ final class PlanExpansion<S, T> {
     private final Function<ExternalKind<?>, ManagedKind<S, T, ?>> kinds;
     private final Snapshot<S, T> from;
     private final Supplier<List<V1Secret>> secrets;
-    private final Map<Class<?>, Map<String, ExternalApply>> wanted = new LinkedHashMap<>();
+    private final Map<Class<?>, Map<String, Step.ApplyExternal>> wanted = new LinkedHashMap<>();
     private final Map<Class<?>, KindSteps<S, T, ?>> listed = new LinkedHashMap<>();
     private final Optional<Failure> missingAnswer;
-    private Optional<Share> share = Optional.empty();
 
     /** @param secrets those in which passwords can be */
     PlanExpansion(
@@ -61,40 +53,33 @@ final class PlanExpansion<S, T> {
         expanded.addAll(expand(steps, new HashSet<>()));
         // a plan without steps would leave the last condition Reconciled as it is
         return expanded.isEmpty() && !steps.isEmpty()
-                ? List.of(DeprecatedTypes.stepOf(new WaitUntil(true, "the external objects are as wanted")))
+                ? List.of(new Step.Wait(true, "the external objects are as wanted"))
                 : expanded;
     }
 
     /** The records come first, so that they are stored even if the plan stops before the step of their object. */
     private List<Step> recordWanted() {
         var changes = new HashMap<String, @Nullable String>();
-        for (Map<String, ExternalApply> objects : wanted.values()) {
+        for (Map<String, Step.ApplyExternal> objects : wanted.values()) {
             objects.values()
                     .forEach(object -> findListed(object.kind()).ifPresent(kind -> kind.addRecords(object, changes)));
         }
         var steps = new ArrayList<Step>();
         if (!changes.isEmpty()) {
-            Optional<RefusedWrite> refusal =
+            Optional<Step.RefuseExternal> refusal =
                     DataGuard.refuseOverflow(changes.keySet(), from.meta().annotations());
-            steps.add(DeprecatedTypes.stepOf(
-                    refusal.isPresent() ? refusal.get() : new RecordChanges(changes, /* prunes= */ false)));
+            steps.add(refusal.isPresent() ? refusal.get() : new Step.RecordExternal(changes, /* prunes= */ false));
         }
         return steps;
-    }
-
-    /** The server that gets the first write of the expanded plan, after which the plan waits; empty if the plan needs no place before it begins. */
-    Optional<Share> findShare() {
-        return share;
     }
 
     private void collectWanted(List<Step> steps) {
         for (Step step : steps) {
             if (step instanceof Step.Independent part) {
-                collectWanted(part.steps());
-            } else if (step instanceof Step.Waiting part) {
-                collectWanted(part.steps());
-            } else if (actionOf(step) instanceof ExternalApply object) {
-                ExternalApply other = wantedOf(object.kind()).put(object.name(), object);
+                collectWanted(part.parts());
+
+            } else if (step instanceof Step.ApplyExternal object) {
+                Step.ApplyExternal other = wantedOf(object.kind()).put(object.objectName(), object);
                 if (other != null && !other.equals(object)) {
                     throw new IllegalArgumentException(
                             "the plan applies " + object + " twice, with different values: remove one");
@@ -103,30 +88,30 @@ final class PlanExpansion<S, T> {
         }
     }
 
-    private Map<String, ExternalApply> wantedOf(ExternalKind<?> kind) {
+    private Map<String, Step.ApplyExternal> wantedOf(ExternalKind<?> kind) {
         return wanted.computeIfAbsent(kind.type(), any -> new HashMap<>());
     }
 
-    private List<Step> expand(List<Step> sequence, Set<ExternalApply> applied) {
+    private List<Step> expand(List<Step> sequence, Set<Step.ApplyExternal> applied) {
         var steps = new ArrayList<Step>();
         Optional<String> awaited = Optional.empty();
         for (int i = 0; i < sequence.size(); i++) {
             Step step = sequence.get(i);
-            if (actionOf(step) instanceof ExternalApply object) {
+            if (step instanceof Step.ApplyExternal object) {
                 Optional<String> own = apply(object, steps, applied.add(object));
                 awaited = awaited.or(() -> own);
                 if (!(i + 1 < sequence.size()
-                        && actionOf(sequence.get(i + 1)) instanceof ExternalApply next
+                        && sequence.get(i + 1) instanceof Step.ApplyExternal next
                         && next.kind().type().equals(object.kind().type()))) {
                     awaited.ifPresent(what -> waitUntil(what, steps));
                     awaited = Optional.empty();
                 }
-            } else if (actionOf(step) instanceof ExternalPrune prune) {
+            } else if (step instanceof Step.PruneExternal prune) {
                 findListed(prune.kind(), steps).ifPresent(found -> prune(prune.kind(), found, steps));
             } else {
                 steps.add(
                         step instanceof Step.Independent part
-                                ? new Step.Independent(expand(part.steps(), applied))
+                                ? new Step.Independent(expand(part.parts(), applied))
                                 : step);
             }
         }
@@ -134,21 +119,18 @@ final class PlanExpansion<S, T> {
     }
 
     /** @param writes false for the repetition of a statement, which only waits */
-    private Optional<String> apply(ExternalApply object, List<Step> steps, boolean writes) {
+    private Optional<String> apply(Step.ApplyExternal object, List<Step> steps, boolean writes) {
         Optional<KindSteps<S, T, ?>> found = findListed(object.kind(), steps);
         Optional<V1Secret> secret = object.password().flatMap(this::findSecret);
         if (object.password().isPresent() && secret.isEmpty()) {
-            ExternalApply.Password place = object.password().get();
+            Step.ApplyExternal.Password place = object.password().get();
             waitUntil("the Secret " + place.secret() + " has the key " + place.key() + " for " + object, steps);
             return Optional.empty();
         }
-        Optional<String> awaited =
-                found.flatMap(kind -> kind.apply(object, secret, writes ? steps : new ArrayList<>()));
-        share = share.or(() -> found.flatMap(KindSteps::findShare));
-        return awaited;
+        return found.flatMap(kind -> kind.apply(object, secret, writes ? steps : new ArrayList<>()));
     }
 
-    private Optional<V1Secret> findSecret(ExternalApply.Password place) {
+    private Optional<V1Secret> findSecret(Step.ApplyExternal.Password place) {
         return secrets.get().stream()
                 .filter(secret -> hasName(secret, place.secret())
                         && KindSteps.readPassword(secret, place).isPresent())
@@ -169,7 +151,6 @@ final class PlanExpansion<S, T> {
                 .map(poll -> poll.step() + " has an answer: " + poll.message());
         if (obstacle.isEmpty()) {
             found.prune(names, steps);
-            share = share.or(found::findShare);
         }
         if (!unwanted.isEmpty()) {
             waitUntil(obstacle.orElse("the " + kind + " " + unwanted.get(0) + " is gone"), steps);
@@ -191,10 +172,6 @@ final class PlanExpansion<S, T> {
     }
 
     private static void waitUntil(String what, List<Step> steps) {
-        steps.add(DeprecatedTypes.stepOf(new WaitUntil(false, what)));
-    }
-
-    private static @Nullable ExternalAction actionOf(Step step) {
-        return step instanceof Step.Perform perform ? DeprecatedTypes.actionOf(perform) : null;
+        steps.add(new Step.Wait(false, what));
     }
 }

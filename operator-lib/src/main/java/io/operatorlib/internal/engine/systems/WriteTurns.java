@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  * plan need only one listing.
  */
 public final class WriteTurns {
-    /** Stands for all systems where a whole plan takes one place. */
-    private static final String WHOLE_PLAN = "";
 
     private final int workers;
     private final Consumer<ResourceKey> reconcile;
@@ -36,12 +34,6 @@ public final class WriteTurns {
 
     int workers() {
         return workers;
-    }
-
-    /** Tells whether a plan whose first write goes to this server may begin. Otherwise the resource stands in the server's line. */
-    boolean enterForPlan(ResourceKey resource, Share share) {
-        systems.add(WHOLE_PLAN);
-        return shares.enter(new Turn(resource, WHOLE_PLAN), share, Shares.Rank.ROUTINE);
     }
 
     /** Tells whether the resource may write to the server now. Otherwise it stands in the server's line. */

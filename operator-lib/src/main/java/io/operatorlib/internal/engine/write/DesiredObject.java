@@ -3,14 +3,13 @@ package io.operatorlib.internal.engine.write;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Meta;
-import io.operatorlib.internal.engine.fields.OwnAnnotations;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.fields.OwnAnnotations;
 import io.operatorlib.internal.formats.CleanupRecords;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.kube.ObjectRef;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 
 /**
  * An object that a plan creates or applies, as it is sent to the API server.
@@ -36,7 +35,7 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
             meta.addProperty("namespace", resource.namespace());
         }
         if (kind.group().isEmpty() && kind.kind().equals("Secret")) {
-            moveStringData(json);
+            ObjectCodec.moveStringData(json);
         }
         var target = new ObjectRef(kind, Json.key(json));
         Owners.checkScope(target, json, resource);
@@ -46,18 +45,6 @@ public record DesiredObject(ObjectRef target, JsonObject json, String version) {
     /** The same object, which contains a value of the live one, and so must not reach a later version. */
     public DesiredObject onlyFor(JsonObject live) {
         return new DesiredObject(target, json, Json.resourceVersion(live));
-    }
-
-    /** The server stores {@code stringData} as {@code data}, but records the former as applied: no key could be removed. */
-    public static void moveStringData(JsonObject secret) {
-        if (secret.remove("stringData") instanceof JsonObject texts && !texts.isEmpty()) {
-            JsonObject data = Json.object(secret, "data");
-            for (String key : texts.keySet()) {
-                byte[] bytes = Json.text(texts, key).getBytes(StandardCharsets.UTF_8);
-                data.addProperty(key, Base64.getEncoder().encodeToString(bytes));
-            }
-            secret.add("data", data);
-        }
     }
 
     /** The object with a field of its metadata that the server takes as a precondition. */

@@ -3,12 +3,10 @@ package io.operatorlib.internal.engine.write;
 import com.google.gson.JsonObject;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.compat.FormerBehavior;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.engine.fields.AdoptedFields;
-import io.operatorlib.internal.engine.fields.Adoption;
-import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.fields.AdoptedFields;
+import io.operatorlib.internal.fields.Adoption;
+import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -33,15 +31,13 @@ public final class Owners {
     private final FieldManagers managers;
     private final String applier;
     private final Predicate<ResourceKey> exists;
-    private final Rules rules;
 
     /** @param exists tells whether the resource with a key exists */
-    public Owners(KindRef primary, FieldManagers managers, String applier, Predicate<ResourceKey> exists, Rules rules) {
+    public Owners(KindRef primary, FieldManagers managers, String applier, Predicate<ResourceKey> exists) {
         this.primary = primary;
         this.managers = managers;
         this.applier = applier;
         this.exists = exists;
-        this.rules = rules;
     }
 
     /** Tells whether an object has an owner reference to this UID. */
@@ -120,9 +116,8 @@ public final class Owners {
                 throw taken(desired.target(), owner, resource);
             }
         }
-        boolean shared =
-                references(desired.json()).isEmpty() && rules.keeps(FormerBehavior.OWNERLESS_OBJECTS_ARE_SHARED);
-        otherResource(desired, live, resource).filter(other -> !shared).ifPresent(other -> {
+
+        otherResource(desired, live, resource).ifPresent(other -> {
             throw taken(desired.target(), "and belongs to " + primary.kind() + " " + other.resource());
         });
         if (include(desired.json(), resource.uid()) && !include(live, resource.uid())) {

@@ -2,7 +2,7 @@ package io.operatorlib.internal.engine.write;
 
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;

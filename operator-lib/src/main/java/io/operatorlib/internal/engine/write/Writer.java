@@ -7,10 +7,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Meta;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
-import io.operatorlib.internal.engine.fields.OmittedEmpties;
+import io.operatorlib.internal.fields.OmittedEmpties;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -39,7 +38,7 @@ public final class Writer {
     private final OmittedEmpties empties = new OmittedEmpties(Codec.SHARED);
     private final FieldManagers managers;
     private final String applier;
-    private final Rules rules;
+
     private final String manager;
 
     /** @param applier the field manager under which the controller applies objects */
@@ -49,21 +48,15 @@ public final class Writer {
             PendingWrites pendingWrites,
             RepeatedWrites repeatedWrites,
             FieldManagers managers,
-            String applier,
-            Rules rules) {
+            String applier) {
         this.client = client;
         this.scheduler = scheduler;
         this.pendingWrites = pendingWrites;
         this.repeatedWrites = repeatedWrites;
         this.managers = managers;
         this.applier = applier;
-        this.rules = rules;
-        this.manager = managers.operator();
-    }
 
-    /** The rules of the operator that writes. */
-    public Rules rules() {
-        return rules;
+        this.manager = managers.operator();
     }
 
     public KubeClient client() {

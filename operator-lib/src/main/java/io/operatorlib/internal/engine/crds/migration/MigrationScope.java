@@ -1,9 +1,9 @@
 package io.operatorlib.internal.engine.crds.migration;
 
 import io.operatorlib.conversion.Conversion;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
-import io.operatorlib.internal.engine.caches.WatchSelector;
-import io.operatorlib.internal.engine.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;

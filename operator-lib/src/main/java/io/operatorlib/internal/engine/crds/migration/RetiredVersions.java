@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.internal.engine.fields.ManagedFields;
+import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.schema.CrdManifest;

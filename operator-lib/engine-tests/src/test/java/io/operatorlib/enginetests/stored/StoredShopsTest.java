@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StoredShopsTest {
     private static final String SHOPS = "/apis/example.com/v1/namespaces/shops/shops/";
     private static final String JOBS = "/apis/batch/v1/namespaces/shops/jobs/";
+    private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/shops/deployments/";
     private static final String CORE = "/api/v1/namespaces/shops/";
     private static final Duration SETTLING = Duration.ofMinutes(2);
 
@@ -41,7 +42,7 @@ class StoredShopsTest {
         start(name);
         edit(name, "{\"hold\":true}");
 
-        JsonObject web = cluster.get("/apis/apps/v1/namespaces/shops/deployments/" + name + "-web").orElseThrow();
+        JsonObject web = cluster.get(DEPLOYMENTS + name + "-web").orElseThrow();
         assertThat(web.get("spec")).isEqualTo(findStored(name + "-web").get("spec"));
         assertThat(readPassword(name)).isEqualTo(Json.text(findStored(name + "-login"), "data", "password"));
         assertThat(listCreations()).isEmpty();
@@ -89,6 +90,10 @@ class StoredShopsTest {
     @Test
     void aRunningJobWhoseStartIsRememberedIsPrunedOnlyAfterItsSuccess() throws IOException {
         start("importing");
+        String web = DEPLOYMENTS + "importing-web";
+        cluster.patch(web + "/status", """
+                {"status":{"observedGeneration":%s,"readyReplicas":1,"availableReplicas":1,"unavailableReplicas":0}}"""
+                .formatted(Json.at(cluster.get(web).orElseThrow(), "metadata", "generation")));
         complete("importing-migration");
         assertThat(listDeletions()).isEmpty();
 
@@ -152,8 +157,9 @@ class StoredShopsTest {
     /** The rules of 0.2 did not record that a Job belongs to the cleanup, so it may have run before the deletion. */
     @Test
     void aCleanupThatWaitedTakesItsLastBackupOnceMoreAndEnds() throws IOException {
-        cluster.collectGarbage();
         start("closing");
+        assertThat(listDeletions()).containsExactly("closing-last-backup");
+        cluster.patch(JOBS + "closing-last-backup", "{\"metadata\":{\"finalizers\":null}}"); // as the garbage collector does
         edit("closing", "{\"hold\":false}");
         assertThat(actions).isEmpty();
 

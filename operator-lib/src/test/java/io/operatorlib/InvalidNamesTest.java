@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A name that no API server accepts is refused when the operator is put together. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class InvalidNamesTest {
     record Spec(String text) {}
 
@@ -36,7 +35,7 @@ class InvalidNamesTest {
         assertRefused(
                 "namespace",
                 name,
-                () -> Operator.named("pages").defaults(Defaults.V0_6).namespaces(List.of("a", name)));
+                () -> Operator.named("pages").namespaces(List.of("a", name)));
         assertRefused("namespace", name, () -> SERVER.namespace(name));
         assertRefused("Service", name, () -> ConversionServer.behindService(name));
         assertRefused("Secret", name, () -> SERVER.certificatesFrom(name));
@@ -54,15 +53,15 @@ class InvalidNamesTest {
 
     @Test
     void anOperatorMayHaveAnyNameThatAFieldManagerMayHave() {
-        assertThat(Operator.named("Pages Operator").defaults(Defaults.V0_6).name())
+        assertThat(Operator.named("Pages Operator").name())
                 .isEqualTo("Pages Operator");
-        assertRefused("operator", "printable", () -> Operator.named(" ").defaults(Defaults.V0_6));
-        assertRefused("operator", "printable", () -> Operator.named("pages\n").defaults(Defaults.V0_6));
+        assertRefused("operator", "printable", () -> Operator.named(" "));
+        assertRefused("operator", "printable", () -> Operator.named("pages\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "Example.com/pages", "example.com/", "example.com/a/b", "example.com/clean up"})
     void finalizers(String name) {
-        assertRefused("finalizer", name, () -> Controller.of(PAGE).finalizer(name));
+        assertRefused("finalizer", name, () -> Controller.of(PAGE).cleanup(name, seen -> Plan.withoutStatus()));
     }
 }

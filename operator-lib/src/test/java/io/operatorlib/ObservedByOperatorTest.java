@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A unit test gets the rules and the default values from its operator. */
+/** A unit test gets the default values from its operator. */
 class ObservedByOperatorTest {
     record Port(String name, @Default("80") @Nullable Integer number) {}
 
@@ -18,7 +18,7 @@ class ObservedByOperatorTest {
     record Status() {}
 
     private static final Kind<Spec, Status> APP = Kind.of("example.com", "v1", "App", Spec.class, Status.class);
-    private static final Operator WITHOUT_CRD = Operator.named("apps").defaults(Defaults.V0_6);
+    private static final Operator WITHOUT_CRD = Operator.named("apps");
     private static final Operator OPERATOR = WITHOUT_CRD.crd(Crd.hub(APP));
     private static final Spec PARTIAL = new Spec(
             null, List.of(new Port("http", null), new Port("admin", 81)), Map.of("ready", new Port("http", null)));
@@ -45,14 +45,8 @@ class ObservedByOperatorTest {
     }
 
     @Test
-    void theObservationHasTheRulesOfTheOperator() {
-        assertThat(observe(OPERATOR).rules().selected()).isEqualTo(Defaults.V0_6);
-        assertThat(observe(OPERATOR.defaults(Defaults.V0_3)).rules().selected()).isEqualTo(Defaults.V0_3);
-    }
-
-    @Test
     void theSpecStaysWithoutACrdAndWithoutAnOperator() {
-        var alone = Observed.of(APP, "default", "a", PARTIAL).defaults(Defaults.V0_6);
+        var alone = Observed.of(APP, "default", "a", PARTIAL);
 
         assertThat(observe(WITHOUT_CRD).spec()).isEqualTo(PARTIAL);
         assertThat(alone.build().spec()).isSameAs(PARTIAL);

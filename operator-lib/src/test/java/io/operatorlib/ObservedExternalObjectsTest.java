@@ -16,7 +16,7 @@ class ObservedExternalObjectsTest {
     private static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
 
     private final Observed.Builder<Spec, Void> tenant =
-            Observed.of(TENANT, "default", "a", new Spec(1)).defaults(Defaults.V0_6);
+            Observed.of(TENANT, "default", "a", new Spec(1));
 
     @Test
     void aKindFindsOnlyTheSuppliedObjects() {
@@ -37,7 +37,6 @@ class ObservedExternalObjectsTest {
     @Test
     void aKindThatIsNotSuppliedWithAResourceIsRefusedWithTheRightCalls() {
         var seen = Observed.of(TENANT, tenant.build().resource())
-                .defaults(Defaults.V0_6)
                 .build();
 
         assertThatThrownBy(() -> QUEUE.find(seen, "orders"))

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Joined plans, causes of failures, and hashes of content. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 class PlanValuesTest {
     record Call(String name) implements ExternalAction {}
 
@@ -21,14 +20,14 @@ class PlanValuesTest {
     void aJoinedPlanHasTheStepsOfBothAndTheLaterReports() {
         var one = Plan.of("one")
                 .run(new Call("a"))
-                .finalizer("f")
+                
                 .event("Seen", "a")
                 .requeueAfter(Duration.ofMinutes(1))
                 .condition(Condition.ready(true, "One", ""))
                 .condition(Condition.of("Kept", true, "One", ""));
         var other = Plan.<String>withoutStatus()
                 .run(new Call("b"))
-                .finalizer("f")
+                
                 .event("Seen", "a")
                 .requeueAfter(Duration.ofSeconds(1))
                 .condition(Condition.ready(false, "Other", ""));
@@ -37,7 +36,7 @@ class PlanValuesTest {
                 .isEqualTo(Plan.of("one")
                         .run(new Call("a"))
                         .run(new Call("b"))
-                        .finalizer("f")
+                        
                         .event("Seen", "a")
                         .condition(Condition.of("Kept", true, "One", ""))
                         .condition(Condition.ready(false, "Other", ""))

@@ -1,5 +1,6 @@
 package io.operatorlib;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
@@ -54,15 +55,10 @@ class ResourcesTest {
                 .metadata(
                         new V1ObjectMeta().name("db-1").namespace("a").uid("u").labels(labels));
         Plan<Void> plan = Plan.withoutStatus();
-        assertThat(plan.label(pod, "role", "primary").steps()).isEmpty();
-        assertThat(plan.label(pod, "other", null).steps()).isEmpty();
-        assertThat(plan.label(pod, "role", "replica").steps())
-                .singleElement()
-                .isInstanceOfSatisfying(
-                        Step.Patch.class,
-                        step -> assertThat(step.patch())
-                                .isEqualTo(Map.of("metadata", Map.of("labels", Map.of("role", "replica")))));
-        assertThat(plan.label(pod, "role", null).steps()).hasSize(1);
+        assertThat(plan.label(pod, "role", "primary").hasSteps()).isFalse();
+assertThat(plan.label(pod, "other", null).hasSteps()).isFalse();
+assertThat(plan.label(pod, "role", "replica")).isEqualTo(plan.patch(pod, Map.of("metadata", Map.of("labels", Map.of("role", "replica")))));
+assertThat(plan.label(pod, "role", null)).isEqualTo(plan.patch(pod, Map.of("metadata", Map.of("labels", Collections.singletonMap("role", null)))));
     }
 
     @Test

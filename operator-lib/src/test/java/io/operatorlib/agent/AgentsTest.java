@@ -1,9 +1,7 @@
 package io.operatorlib.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.http.AgentServer;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -98,50 +96,5 @@ class AgentsTest {
         assertThat(status("/ready")).isEqualTo(200);
         assertThat(status("/live")).isEqualTo(503);
         assertThat(status("/state")).isEqualTo(404);
-    }
-
-    /** Implements what every agent must, but neither {@code stop} nor {@code alive}. */
-    private static class Unfinished implements Agent {
-        @Override
-        public void run() {}
-
-        @Override
-        public Optional<?> state(long revision) {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean ready() {
-            return true;
-        }
-    }
-
-    @SuppressWarnings("deprecation")
-    private static final class Former extends Unfinished {
-        private boolean ended;
-
-        @Override
-        public void end() {
-            ended = true;
-        }
-
-        @Override
-        public boolean live() {
-            return !ended;
-        }
-    }
-
-    @Test
-    void anAgentWithTheFormerNamesIsStoppedAndProbed() {
-        var former = new Former();
-        assertThat(former.alive()).isTrue();
-        former.stop();
-        assertThat(former.alive()).isFalse();
-    }
-
-    @Test
-    void anAgentThatCannotBeStoppedIsNotStarted() {
-        assertThatThrownBy(() -> Agents.run(new Unfinished(), "db-1", server.address(), new RealScheduler()))
-                .hasMessageEndingWith("Unfinished does not implement stop()");
     }
 }

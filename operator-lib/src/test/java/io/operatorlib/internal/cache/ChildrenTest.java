@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.internal.json.Codec;
@@ -24,7 +23,6 @@ class ChildrenTest {
                 return Codec.SHARED.decode(V1ConfigMap.class, child.text());
             });
     private final Observed<String, String> seen = Observed.of(APP, "default", "app", "")
-            .defaults(Defaults.V0_6)
             .owned(V1ConfigMap.class, children)
             .build();
 

@@ -299,4 +299,26 @@ class JacksonAnnotationsTest {
     private static Kind<?, ?> kind(Class<?> spec) {
         return Kind.of("example.com", "v1", "Thing", spec, Void.class);
     }
+
+    static final class AccountBean {
+@JsonProperty("account_id")
+String accountId = "17";
+
+@JsonIgnore
+String etag = "v3";
+}
+
+@Test
+void aBeanIsWrittenWithItsAnnotatedNamesAndReadUnderBoth() {
+assertThat(Codec.SHARED.encode(new AccountBean())).hasToString("{\"account_id\":\"17\"}");
+assertThat(Codec.SHARED.decode(AccountBean.class, "{\"accountId\":\"1\"}").accountId).isEqualTo("1");
+assertThat(Codec.SHARED.decode(AccountBean.class, "{\"account_id\":\"2\"}").accountId).isEqualTo("2");
+}
+
+record NamedPeer(@JsonProperty("host_name") String hostName) {}
+
+@Test
+void theAnnotatedNameWinsIfAnObjectHasBoth() {
+assertThat(Codec.SHARED.decode(NamedPeer.class, Json.parse("{hostName: old, host_name: new}")).hostName()).isEqualTo("new");
+}
 }

@@ -183,12 +183,10 @@ class PodEditsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // merges is released
-    void wrongCombinationsAreRefused() {
+    
+    void reinvokedNeedsEdits() {
         assertThatThrownBy(PODS::reinvoked).hasMessageContaining("edits(...)");
-        assertThatThrownBy(() -> PODS.merges(AdmissionRequest::spec).edits(AdmissionRequest::spec))
-                .hasMessageContaining("make all changes in edits");
-        assertThatThrownBy(() -> PODS.edits(AdmissionRequest::spec).merges(AdmissionRequest::spec))
-                .hasMessageContaining("make all changes in edits");
+        
+        
     }
 }

@@ -82,7 +82,7 @@ class SelectedObjectsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // merges is released
+    
     void mistakesInTheSetupSayWhatToDo() {
         var labelled = PODS.withLabel("a");
         var custom = Kind.of("example.com", "v1", "Shop", String.class, Void.class);
@@ -96,7 +96,7 @@ class SelectedObjectsTest {
                 .hasMessageContaining("pass its Kind");
         assertThatThrownBy(() -> AdmissionWebhook.of(labelled).defaults(AdmissionRequest::spec))
                 .hasMessageContaining("use edits");
-        assertThatThrownBy(() -> AdmissionWebhook.of(custom).merges(AdmissionRequest::spec))
+        assertThatThrownBy(() -> AdmissionWebhook.of(custom).edits(AdmissionRequest::spec))
                 .hasMessageContaining("use defaults");
         assertThat(denying(labelled).findWatchedButExcluded()).containsExactly("own");
     }

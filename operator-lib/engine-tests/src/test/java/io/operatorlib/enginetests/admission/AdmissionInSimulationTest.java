@@ -16,7 +16,7 @@ import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionReviews;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.json.Json;
@@ -366,7 +366,7 @@ class AdmissionInSimulationTest {
 
     @Test
     void anOperatorWithoutAWebhookServerSaysWhatToAdd() {
-        assertThatThrownBy(() -> LatestRules.operator(NAME)
+        assertThatThrownBy(() -> Operator.named(NAME)
                         .admission(WEBHOOK)
                         .serve(sim.ports().environment()))
                 .hasMessageContaining("add .webhookServer(");

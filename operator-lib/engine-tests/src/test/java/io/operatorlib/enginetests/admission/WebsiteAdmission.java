@@ -12,7 +12,6 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -63,7 +62,7 @@ final class WebsiteAdmission {
     }
 
     static Operator operator(ConversionServer server) {
-        return LatestRules.operator(NAME)
+        return Operator.named(NAME)
                 .crd(server.conversions().isEmpty() ? Crd.hub(Websites.V2) : Websites.CRD)
                 .controller(Controller.of(Websites.V2)
                         .reconcile(seen -> Plan.of(new Websites.Status(1)))

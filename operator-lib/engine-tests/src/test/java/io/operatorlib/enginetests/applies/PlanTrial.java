@@ -15,7 +15,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -103,7 +103,7 @@ final class PlanTrial {
                 controller = controller.owns(kind.model.asSubclass(KubernetesObject.class));
             }
         }
-        return LatestRules.operator("planner")
+        return Operator.named("planner")
                 .namespaces(List.of(PLANNED))
                 .crd(Crd.hub(POSITIONS))
                 .crd(Crd.hub(ChildKind.FIREWALLS))

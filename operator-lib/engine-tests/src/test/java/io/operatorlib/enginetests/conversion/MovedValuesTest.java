@@ -17,7 +17,6 @@ import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -155,7 +154,7 @@ class MovedValuesTest {
                 Conversion.hub(kind("v2", hub)).spoke(V1, spec -> copy(spec, hub), spec -> copy(spec, Wide.class));
         var reviews = ConversionReviews.of(List.of(conversion));
         server.webhooks((config, review) -> reviews.answer(review));
-        Operator operator = LatestRules.operator("notes")
+        Operator operator = Operator.named("notes")
                 .crd(crd(hub, revision))
                 .crdPolicy(CrdPolicy.CHECK)
                 .webhookServer(

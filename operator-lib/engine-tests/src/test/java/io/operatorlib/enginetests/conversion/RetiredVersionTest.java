@@ -7,7 +7,6 @@ import static io.operatorlib.enginetests.conversion.Retirement.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.conversion.ConversionReviews;
@@ -198,8 +197,8 @@ class RetiredVersionTest {
     }
 
     @Test
-    void anOperatorWithTheRulesOf02ThatMayNotPatchItsSecretsStillReconciles() throws InterruptedException {
-        Operator operator = retirement.deprecating().defaults(Defaults.V0_2);
+    void anOperatorThatMayNotPatchItsSecretsStillReconciles() throws InterruptedException {
+        Operator operator = retirement.deprecating();
         run(operator, operator.rbacManifests().replaceAll("(\\[secrets]\\s+verbs: .*), patch", "$1"));
 
         assertThat(retirement.namingTheOldVersion()).contains("a-login");

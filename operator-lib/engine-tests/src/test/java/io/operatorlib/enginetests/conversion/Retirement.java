@@ -16,7 +16,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -61,7 +60,7 @@ record Retirement(KubeClient client, String webhookUrl) {
 
     /** Each resource has a child that is applied, one that is created once, and a generated one that is not watched. */
     private static <S> Operator operator(Kind<S, Websites.Status> kind, Crd crd) {
-        return LatestRules.operator("websites")
+        return Operator.named("websites")
                 .crd(crd)
                 .namespaces(List.of("default"))
                 .options(ControllerOptions.of(kind).plansMay(V1Secret.class, "get", "create", "patch"))

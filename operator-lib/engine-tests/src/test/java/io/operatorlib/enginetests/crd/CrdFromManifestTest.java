@@ -16,7 +16,6 @@ import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.ListMapKeys;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.yaml.YamlReader;
@@ -93,7 +92,7 @@ class CrdFromManifestTest implements ConversionContract {
     }
 
     private Operator converting(Crd crd) {
-        return LatestRules.operator("pools")
+        return Operator.named("pools")
                 .crd(crd)
                 .webhookServer(ConversionServer.behindService("pools").converting(conversion()));
     }
@@ -136,12 +135,12 @@ class CrdFromManifestTest implements ConversionContract {
     @Test
     void newerDefaultsAddNothingToTheFile() {
         Crd crd = Crd.fromManifest(THIRD, V2);
-        assertThat(LatestRules.operator("pools").crd(crd).crdManifests()).isEqualTo(crd.yaml());
+        assertThat(Operator.named("pools").crd(crd).crdManifests()).isEqualTo(crd.yaml());
     }
 
     @Test
     void aControllerDoesNotStartWithoutAPlaceForItsStatus() {
-        Operator operator = LatestRules.operator("pools")
+        Operator operator = Operator.named("pools")
                 .crd(Crd.fromManifest(FIRST.replace("{status: {}}", "{}"), V1))
                 .controller(Controller.of(V1).reconcile(seen -> Plan.of(new Status(1))));
         try (var sim = Sim.seeded(1)) {
@@ -198,7 +197,7 @@ class CrdFromManifestTest implements ConversionContract {
     void revisionsKnowTheStorageVersionAndRefuseABreakingEdit() {
         Path file = folder.resolve("crd-revisions.txt");
         CrdRevisions.verify(
-                LatestRules.operator("pools").crd(Crd.fromManifest(FIRST, V1).revision(1)), file);
+                Operator.named("pools").crd(Crd.fromManifest(FIRST, V1).revision(1)), file);
 
         assertThatThrownBy(() -> CrdRevisions.verify(
                         converting(Crd.fromManifest(THIRD, V2).revision(2)), file))

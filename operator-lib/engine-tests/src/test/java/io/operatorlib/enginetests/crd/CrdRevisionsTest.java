@@ -5,12 +5,10 @@ import static io.operatorlib.enginetests.crd.RollbackTest.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.testing.CrdRevisions;
 import java.io.IOException;
@@ -24,7 +22,7 @@ class CrdRevisionsTest {
     Path folder;
 
     private static Operator operator(Crd crd) {
-        return LatestRules.operator("shops").crd(crd);
+        return Operator.named("shops").crd(crd);
     }
 
     private void verify(Crd crd) {
@@ -62,9 +60,7 @@ class CrdRevisionsTest {
 
     @Test
     void aChangedSchemaNeedsAHigherRevisionThatIsRecorded() {
-        assertThatThrownBy(
-                        () -> CrdRevisions.verify(operator(OLD).defaults(Defaults.V0_2), folder.resolve("revisions")))
-                .hasMessageContaining("add .revision(1)");
+        
         verify(OLD);
         verify(OLD.revision(1));
         assertFails(NEW.revision(1), "set .revision(2)");

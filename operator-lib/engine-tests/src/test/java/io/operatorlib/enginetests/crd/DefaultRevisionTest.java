@@ -1,15 +1,14 @@
 package io.operatorlib.enginetests.crd;
 
+import com.google.gson.JsonObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
@@ -23,38 +22,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DefaultRevisionTest {
     private static final Crd CRD = Crd.hub(Websites.V2);
-    private static final Operator FORMER = Operator.named("websites").defaults(Defaults.V0_2);
 
     @Test
-    void onlyTheNewerDefaultsGiveARevisionAndOnlyWhereThereIsNone() {
-        assertThat(List.of(
-                        LatestRules.operator("websites").crd(CRD),
-                        FORMER.defaults(Defaults.V0_3).crd(CRD),
-                        FORMER.crd(CRD).defaults(Defaults.V0_3)))
-                .extracting(Operator::crdManifests)
-                .containsOnly(CRD.revision(1).yaml());
-        assertThat(FORMER.defaults(Defaults.V0_3).crd(CRD.revision(4)).crdManifests())
-                .isEqualTo(CRD.revision(4).yaml());
-        assertThat(FORMER.crd(CRD).crdManifests()).isEqualTo(CRD.yaml());
-    }
+void aCrdWithoutARevisionGetsTheFirst() {
+assertThat(Operator.named("websites").crd(CRD).crdManifests()).isEqualTo(CRD.revision(1).yaml());
+assertThat(Operator.named("websites").crd(CRD.revision(4)).crdManifests()).isEqualTo(CRD.revision(4).yaml());
+}
 
     @ParameterizedTest
     @CsvSource({"APPLY, 1", "CHECK, 0"})
-    void anUpgradeToThemAndItsRollbackBothReconcile(CrdPolicy policy, int installedRevision)
+    void anOperatorReconcilesUnderAnInstalledCrdWithoutARevision(CrdPolicy policy, int installedRevision)
             throws InterruptedException {
-        Operator former = FORMER.crd(CRD)
+        Operator release = Operator.named("websites").crd(CRD)
                 .crdPolicy(policy)
                 .controller(Controller.of(Websites.V2)
                         .reconcile(
                                 seen -> Plan.of(new Websites.Status(seen.spec().replicas()))));
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
-            cluster.create(Json.parse(CRD.json()));
+            JsonObject installed = Json.parse(CRD.json());
+Json.object(installed, "metadata").remove("annotations"); // as release 0.2.0 has installed it
+cluster.create(installed);
             sim.pass(Duration.ofSeconds(5));
             cluster.create(Websites.V2, "a", new Websites.Site(0, List.of(), null));
-            int edits = 0;
-            for (Operator release : List.of(former, former.defaults(LatestRules.DEFAULTS), former)) {
-                int replicas = ++edits;
+            for (int replicas : List.of(1, 2)) {
                 var running = release.start(
                         OperatorEnvironment.of(sim.client(cluster.server().as(SimCluster.OPERATOR)), sim.scheduler()));
                 cluster.edit(Websites.V2, "a", spec -> new Websites.Site(replicas, List.of(), null));

@@ -16,7 +16,6 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.ListMapKeys;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Caller;
@@ -98,7 +97,7 @@ class HeldSpecsTest {
     }
 
     private Operator operator(Crd crd) {
-        return LatestRules.operator("shops").crd(crd).controller(controller(crd.kind()));
+        return Operator.named("shops").crd(crd).controller(controller(crd.kind()));
     }
 
     /** The API server uses this conversion from now on. */

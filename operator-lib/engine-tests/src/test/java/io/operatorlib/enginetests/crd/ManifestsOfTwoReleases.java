@@ -11,7 +11,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -44,7 +44,7 @@ record ManifestsOfTwoReleases(KubeApi api) {
         var webhook = ConversionServer.at("https://" + host + ":19443", "apps")
                 .namespace("default")
                 .converting(Conversion.hub(APP).spoke(OLD, spec -> spec, spec -> spec));
-        String manifest = LatestRules.operator("apps")
+        String manifest = Operator.named("apps")
                 .crd(converted)
                 .webhookServer(webhook)
                 .crdManifests();
@@ -66,7 +66,7 @@ record ManifestsOfTwoReleases(KubeApi api) {
     }
 
     void dropLeaderElection() {
-        var single = LatestRules.operator("apps").crd(Crd.hub(APP));
+        var single = Operator.named("apps").crd(Crd.hub(APP));
 
         assertThat(List.of(single, single.leaderElection(LeaderElection.lease("apps")), single))
                 .map(release -> apply(DEPLOYMENTS, release.installManifest("--image=apps:1", "--namespace=default")))

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -17,7 +16,6 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.PreserveUnknown;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Caller;
@@ -71,16 +69,12 @@ class RollbackTest {
     }
 
     private void replaceOperator(World world, Crd crd) throws InterruptedException {
-        replaceOperator(world, crd, LatestRules.DEFAULTS);
-    }
-
-    private void replaceOperator(World world, Crd crd, Defaults defaults) throws InterruptedException {
         for (var running : world.running) {
             running.stop(World.SOON);
         }
         world.running.clear();
         reconciled.clear();
-        world.start(Operator.named("shops").defaults(defaults).crd(crd).controller(controller(crd.kind())));
+        world.start(Operator.named("shops").crd(crd).controller(controller(crd.kind())));
         world.sim.pass(World.SOON);
         assertThat(world.running.get(0).ready()).isTrue();
     }
@@ -105,19 +99,18 @@ class RollbackTest {
     }
 
     private static Crd mark(Crd crd, int revision, String release) {
-        return (revision == 0 ? crd : crd.revision(revision)).release(release);
+        return crd.revision(revision).release(release);
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 1.0.0, 10, 1.0.0", "1, 1.0.0-rc.1, 2, 1.0.0-SNAPSHOT", "0, 1.0.0, 1, 1.0.0", "1, 1.0.0, 1, 1.1.0"})
+    @CsvSource({"9, 1.0.0, 10, 1.0.0", "1, 1.0.0-rc.1, 2, 1.0.0-SNAPSHOT",  "1, 1.0.0, 1, 1.1.0"})
     void theNewerCrdStaysAndTheOlderOperatorIsReady(int oldRevision, String oldRelease, int revision, String release)
             throws Exception {
-        // only the rules of 0.2 leave a CRD without a revision
-        Defaults oldRules = oldRevision == 0 ? Defaults.V0_2 : LatestRules.DEFAULTS;
+        
         try (var world = new World()) {
-            replaceOperator(world, mark(OLD, oldRevision, oldRelease), oldRules);
+            replaceOperator(world, mark(OLD, oldRevision, oldRelease));
             replaceOperator(world, mark(NEW, revision, release));
-            replaceOperator(world, mark(OLD, oldRevision, oldRelease), oldRules);
+            replaceOperator(world, mark(OLD, oldRevision, oldRelease));
 
             assertThat(world.find(CRD).orElseThrow().toString()).contains("guarded");
         }
@@ -181,7 +174,7 @@ class RollbackTest {
             reconciled.clear();
 
             world.patch(CRD, OLD.revision(installed).json());
-            var second = LatestRules.operator("shops")
+            var second = Operator.named("shops")
                     .crd(NEW.revision(2))
                     .crdPolicy(policy)
                     .controller(controller(NEW.kind()));

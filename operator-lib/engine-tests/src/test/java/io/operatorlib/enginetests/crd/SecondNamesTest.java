@@ -16,7 +16,7 @@ import io.operatorlib.crd.ListMapKeys;
 import io.operatorlib.crd.MaxItems;
 import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Rule;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -161,7 +161,7 @@ class SecondNamesTest {
         // as release 0.2.0 records it
         Files.writeString(file, "databases.names.operatorlib.io 1 v1 a0a960d7c9aa3d65ada3451585b343de\n");
 
-        CrdRevisions.verify(LatestRules.operator("databases").crd(crd), file);
+        CrdRevisions.verify(Operator.named("databases").crd(crd), file);
 
         try (var world = new World()) {
             KubeApi api = world.server.as(Caller.ADMIN);

@@ -11,7 +11,7 @@ import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Maximum;
 import io.operatorlib.crd.Rule;
 import io.operatorlib.crd.StorageMigration;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -288,7 +288,7 @@ class StorageMigrationTest {
                             Json.parse("{\"metadata\":{\"name\":\"a\"},\"spec\":{\"number\":1}}"),
                             "user");
             sim.operator(() -> server.as(Caller.ADMIN), ports -> {
-                var unused = LatestRules.operator("operator").crd(AFTER).start(ports.environment());
+                var unused = Operator.named("operator").crd(AFTER).start(ports.environment());
             });
 
             sim.eventually(

@@ -11,7 +11,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdException;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.Maximum;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -123,7 +123,7 @@ class TwoReleasesTest {
             sim.operator(
                     () -> server.as(Caller.ADMIN),
                     ports -> running.add(
-                            LatestRules.operator("operator").crd(other).start(ports.environment())));
+                            Operator.named("operator").crd(other).start(ports.environment())));
 
             sim.eventually(
                     Duration.ofMinutes(1),

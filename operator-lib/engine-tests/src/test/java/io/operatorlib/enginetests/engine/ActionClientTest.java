@@ -17,7 +17,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.ApiFault;
 import java.io.IOException;
@@ -46,7 +45,7 @@ class ActionClientTest {
     /** An operator that runs the action while the greeting owns no ConfigMap. */
     private Operator operator(ActionHandler<Issue, World.GreetingSpec, World.GreetingStatus> handler) {
         world.greet("hello", "a");
-        return LatestRules.operator("greeter")
+        return Operator.named("greeter")
                 .controller(Controller.of(World.GREETING)
                         .owns(V1ConfigMap.class)
                         .handles(Issue.class, Duration.ofHours(1), (action, seen, context) -> {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.json.Json;
@@ -141,7 +141,7 @@ class EventsTest {
     void longTextsAndNamesAreShortenedToWhatTheApiAccepts() {
         for (String name : List.of("an-operator-with-a-name-of-".repeat(6), "Betrieb für Grüße")) {
             try (var world = new World()) {
-                world.start(LatestRules.operator(name)
+                world.start(Operator.named(name)
                         .controller(Controller.of(World.GREETING)
                                 .reconcile(seen ->
                                         Plan.of(new GreetingStatus(0)).event("Grüße".repeat(25), "ü€😀".repeat(200)))));
@@ -200,7 +200,7 @@ class EventsTest {
             var use = world.server.roleUse(greeter);
             world.sim.operator(() -> world.server.as(greeter), ports -> {
                 var unused =
-                        LatestRules.operator("greeter").controller(warning()).start(ports.environment());
+                        Operator.named("greeter").controller(warning()).start(ports.environment());
             });
             world.greet("hello", "a");
             for (String page : List.of("a", "b", "a")) {

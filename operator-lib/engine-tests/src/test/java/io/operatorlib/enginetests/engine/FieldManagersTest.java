@@ -9,7 +9,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.spi.ApiRequest;
@@ -51,7 +51,7 @@ class FieldManagersTest {
     }
 
     private static void start(World world, boolean both) {
-        var operator = LatestRules.operator("greeter").controller(applying(World.GREETING, "greeting"));
+        var operator = Operator.named("greeter").controller(applying(World.GREETING, "greeting"));
         world.start(both ? operator.controller(applying(FAREWELL, "farewell")) : operator);
     }
 

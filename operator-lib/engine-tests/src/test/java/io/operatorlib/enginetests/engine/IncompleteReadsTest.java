@@ -9,12 +9,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.UnreadValues;
 import io.operatorlib.testing.Sim;
@@ -89,7 +87,7 @@ class IncompleteReadsTest {
 
     @Test
     void aSpecThatWouldLoseValuesIsNotReconciledUntilItIsEdited() {
-        start(LatestRules.DEFAULTS);
+        start();
         patch("tasks/a", "{'spec': {'settings': {'retention': 7}}}");
         assertThat(observations).isEmpty();
         assertThat(cluster.get(ROOT + "tasks/a").toString())
@@ -100,20 +98,10 @@ class IncompleteReadsTest {
                 .isTrue();
     }
 
-    @Test
-    void withTheFormerDefaultsItIsReconciledWithAWarning() {
-        start(Defaults.V0_2);
-        patch("tasks/a", "{'spec': {'settings': {'retention': 7}}}");
-        assertThat(observations).isNotEmpty();
-        assertThat(cluster.list("/apis/events.k8s.io/v1/namespaces/default/events")
-                        .toString())
-                .contains("ValuesNotRead", "spec.settings.retention");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"tasks/a", "pools/a"})
     void anUnreadableStatusIsUnknown(String object) {
-        start(LatestRules.DEFAULTS);
+        start();
         patch(object + "/status", "{'status': {'runs': 'many'}}");
         assertThat(observations.get(0).unknown())
                 .singleElement()
@@ -127,17 +115,10 @@ class IncompleteReadsTest {
 
     @Test
     void aStatusWithOnlyTheLibrarysFieldsIsAbsent() {
-        start(LatestRules.DEFAULTS);
+        start();
         patch("tasks/a/status", "{'status': {'runs': null}}");
         assertThat(observations.get(0).status()).isEmpty();
         assertThat(observations.get(0).unknown()).isEmpty();
-    }
-
-    @Test
-    void withTheFormerDefaultsAnUnreadableStatusIsReplaced() {
-        start(Defaults.V0_2);
-        patch("tasks/a/status", "{'status': {'runs': 'many'}}");
-        assertThat(cluster.get(TASK, "a").orElseThrow().status()).isEqualTo(new TaskStatus(0));
     }
 
     private Plan<TaskStatus> reconcile(Observed<TaskSpec, TaskStatus> seen) {
@@ -151,13 +132,12 @@ class IncompleteReadsTest {
         return Plan.of(seen.status().orElse(new TaskStatus(0)));
     }
 
-    private void start(Defaults defaults) {
+    private void start() {
         for (var kind : List.of(TASK, POOL)) {
             cluster.serve(kind);
             cluster.create(kind, "a", new TaskSpec(null));
         }
         var operator = Operator.named("tasks")
-                .defaults(defaults)
                 .controller(Controller.of(TASK)
                         .referencesLocal(POOL, task -> Set.of("a"))
                         .reconcile(this::reconcile));

@@ -7,7 +7,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.spi.ApiRequest;
@@ -75,7 +75,7 @@ class LateDeletionTest {
             Controller<GreetingSpec, GreetingStatus> controller, Consumer<World> change) {
         try (var world = new World()) {
             world.start(
-                    LatestRules.operator("greeter").controller(controller),
+                    Operator.named("greeter").controller(controller),
                     ports -> OperatorEnvironment.of(new LateGreetings(ports.kubeApi()), ports.scheduler()));
             world.greet("hello", "yes");
             world.settle("hello");

@@ -11,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorInternals;
@@ -21,7 +20,6 @@ import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.PreserveUnknown;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -32,8 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Values that the codec cannot keep are reported on the resource. */
 class LostValuesTest {
@@ -64,9 +60,8 @@ class LostValuesTest {
         sim.close();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aLargeNumberInAFreeFormTreeIsReconciledAlthoughTheConstructorReadsItAsAnInt(Defaults defaults) {
+    @Test
+    void aLargeNumberInAFreeFormTreeIsReconciledAlthoughTheConstructorReadsItAsAnInt() {
         var kind = Kind.of("example.com", "v1", "App", ProbingSpec.class, Kept.class);
         var controller = Controller.of(kind).reconcile(seen -> {
             JsonObject settings = seen.spec().settings();
@@ -77,7 +72,6 @@ class LostValuesTest {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("apps")
-                        .defaults(defaults)
                         .crd(Crd.hub(kind))
                         .controller(controller));
         sim.pass(MINUTE);
@@ -92,14 +86,12 @@ class LostValuesTest {
                 .doesNotContain("Undecodable");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aNumberThatDoesNotFitKeepsTheResourceFromItsReconcilerUntilItIsCorrected(Defaults defaults) {
+    @Test
+    void aNumberThatDoesNotFitKeepsTheResourceFromItsReconcilerUntilItIsCorrected() {
         List<Integer> seenBytes = new ArrayList<>();
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("apps")
-                        .defaults(defaults)
                         .controller(Controller.of(APP).reconcile(seen -> {
                             seenBytes.add(seen.spec().bytes());
                             return Plan.of(new Status(seen.spec().bytes()));
@@ -150,7 +142,7 @@ class LostValuesTest {
     }
 
     private static Operator admitting() {
-        return LatestRules.operator("apps")
+        return Operator.named("apps")
                 .webhookServer(ConversionServer.behindService("apps"))
                 .admission(AdmissionWebhook.of(APP)
                         .validates(request -> {
@@ -182,7 +174,7 @@ class LostValuesTest {
     void aClaimInDoubleBracesIsNamedInOneEventAndStaysUnwritten() {
         var cluster = SimCluster.running(
                 sim,
-                ports -> LatestRules.operator("apps")
+                ports -> Operator.named("apps")
                         .crd(Crd.hub(APP))
                         .controller(Controller.of(APP).owns(V1Pod.class).reconcile(seen -> {
                             var claim = new V1PersistentVolumeClaimVolumeSource() {}.claimName("data");

@@ -14,7 +14,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.enginetests.engine.World.StrictSpec;
 import io.operatorlib.testing.ApiFault.Refuse;
@@ -193,7 +193,7 @@ class OneBadAppleTest {
                     QUOTA,
                     Duration.ZERO);
             world.sim.begin(quota);
-            var operator = LatestRules.operator("greeter").controller(controller(world));
+            var operator = Operator.named("greeter").controller(controller(world));
             world.start(operator, ports -> ports.environment().meterRegistry(meters));
             for (int i = 0; i < GOOD; i++) {
                 world.greet("good-" + i, "1");

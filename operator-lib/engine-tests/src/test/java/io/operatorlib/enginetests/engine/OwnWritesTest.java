@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ class OwnWritesTest {
     void aReconcilerThatReadsOnlyMetadataSeesTheVersionOfItsStatusWrite() {
         var versions = new ArrayList<String>();
         try (var world = new World()) {
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .controller(Controller.of(World.GREETING).reconcile(seen -> {
                         versions.add(seen.meta().resourceVersion());
                         return Plan.of(new GreetingStatus(1));

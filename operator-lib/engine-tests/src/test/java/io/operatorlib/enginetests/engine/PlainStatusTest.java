@@ -14,7 +14,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -237,7 +236,7 @@ class PlainStatusTest {
                    'schema': {'openAPIV3Schema': {'type': 'object', 'properties': {
                     'spec': {'type': 'object', %s}, 'status': {'type': 'object', %s}}}}}]}}""".formatted(OPEN, schema)));
         cluster.create(TOPIC, "a", new TopicSpec(1));
-        var operator = LatestRules.operator("topics")
+        var operator = Operator.named("topics")
                 .controller(Controller.of(TOPIC)
                         .handles(CreateTopic.class, (action, seen, context) -> {
                             if (brokerIsDown) {

@@ -17,7 +17,6 @@ import io.operatorlib.PodCommand;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.KubeApi;
@@ -100,23 +99,6 @@ class PodCommandsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // its subject
-    void theFormerTimeoutWaitsNoLongerThanTheLeadershipIsCertain() {
-        setWait = command -> command.timeout(MINUTE);
-        SimCluster cluster = run(elected());
-        var timeouts = new ArrayList<Duration>();
-        cluster.onExec((pod, command) -> {
-            timeouts.add(command.timeout());
-            return Optional.empty();
-        });
-        sim.pass(MINUTE.multipliedBy(5));
-        assertThat(timeouts)
-                .isNotEmpty()
-                .allSatisfy(time -> assertThat(time).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(12)));
-        assertThat(printServer(cluster)).contains("the time that was left of the Lease", "PodCommand.waitAtMost");
-    }
-
-    @Test
     void underAnElectionAPollWaitsUntilTheTimeoutOfItsCommand() {
         setWait = command -> command.waitAtMost(Duration.ofSeconds(40));
         SimCluster cluster = run(elected());
@@ -173,7 +155,7 @@ class PodCommandsTest {
 
     @Test
     void aDryRunRunsOnlyTheCommandsOfPolls() throws InterruptedException {
-        SimCluster cluster = run(LatestRules.operator("crds")
+        SimCluster cluster = run(Operator.named("crds")
                 .crd(Crd.hub(KIND))
                 .controller(Controller.of(KIND).reconcile(seen -> Plan.withoutStatus())));
         var environment = OperatorEnvironment.of(sim.client(cluster.server().as(Caller.ADMIN)), sim.scheduler());
@@ -261,7 +243,7 @@ class PodCommandsTest {
                     var plan = Plan.of(new Status(role.equals("primary")));
                     return role.equals("replica") ? plan.run(new Promote()) : plan;
                 });
-        return LatestRules.operator("server-operator").crd(Crd.hub(KIND)).controller(controller);
+        return Operator.named("server-operator").crd(Crd.hub(KIND)).controller(controller);
     }
 
     private PodCommand command(String program) {

@@ -8,7 +8,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
@@ -45,7 +45,7 @@ class ReadyDespiteFailureTest {
             return plan;
         });
         try (var world = new World()) {
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .controller(controller)
                     .options(ControllerOptions.of(World.GREETING).readyDespite(harmless))
                     .options(ControllerOptions.of(World.GREETING).expectsFailedPolls()));

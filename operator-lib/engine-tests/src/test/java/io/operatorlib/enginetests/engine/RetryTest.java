@@ -7,7 +7,7 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.testing.ApiFault.Refuse;
 import java.time.Duration;
@@ -50,7 +50,7 @@ class RetryTest {
         try (var world = new World()) {
             var attempts = new ArrayList<Duration>();
             world.greet("hello", "a");
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .options(ControllerOptions.of(World.GREETING)
                             .retryDelays(Duration.ofSeconds(30), Duration.ofMinutes(3)))
                     .options(ControllerOptions.of(World.GREETING).adoptFieldsOf("former"))
@@ -73,11 +73,11 @@ class RetryTest {
         assertThatThrownBy(() -> options.retryDelays(TEN_MINUTES, Duration.ofSeconds(1)))
                 .hasMessageContaining("first <= longest");
         try (var world = new World()) {
-            assertThatThrownBy(() -> LatestRules.operator("greeter")
+            assertThatThrownBy(() -> Operator.named("greeter")
                             .options(options)
                             .start(world.sim.ports().environment()))
                     .hasMessageContaining("but no controller");
-            assertThatThrownBy(() -> LatestRules.operator("greeter")
+            assertThatThrownBy(() -> Operator.named("greeter")
                             .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()))
                             .options(options.retryDelays(TEN_MINUTES, TEN_MINUTES))
                             .options(options.retryDelays(Duration.ofSeconds(1), TEN_MINUTES))

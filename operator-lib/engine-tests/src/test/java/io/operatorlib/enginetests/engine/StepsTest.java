@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -14,8 +13,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class StepsTest {
 
@@ -226,28 +223,10 @@ class StepsTest {
                 .orElse("");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    @SuppressWarnings("deprecation")
-    void aFinalizerThatWasNotDeclaredIsRefused(Defaults defaults) {
+    @Test
+    void nothingIsMadeForAResourceThatIsBeingDeleted() {
         try (var world = new World()) {
             world.start(Operator.named("greeter")
-                    .defaults(defaults)
-                    .controller(controller().reconcile(seen -> report(seen).finalizer("demo.operatorlib.io/pages"))));
-            world.greet("hello", "a");
-            world.sim.eventually(
-                    World.SOON,
-                    "the failure is told",
-                    () -> world.condition("hello", "Reconciled").equals("False IllegalArgumentException"));
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void nothingIsMadeForAResourceThatIsBeingDeleted(Defaults defaults) {
-        try (var world = new World()) {
-            world.start(Operator.named("greeter")
-                    .defaults(defaults)
                     .controller(controller().reconcile(seen -> report(seen).create(page(seen, "page")))));
             world.greet("hello", "a");
             world.patchGreeting("hello", "{'metadata':{'finalizers':['other.io/keep']}}");

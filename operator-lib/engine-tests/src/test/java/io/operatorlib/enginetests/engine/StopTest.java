@@ -6,7 +6,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.engine.monitor.ForwardingScheduler;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;
@@ -24,7 +24,7 @@ class StopTest {
             var afterStop = new ArrayList<String>();
             world.sim.operator(() -> world.server.as(Caller.ADMIN), ports -> {
                 var scheduler = new PreemptedScheduler(ports.scheduler());
-                var running = LatestRules.operator("greeter")
+                var running = Operator.named("greeter")
                         .crd(Crd.hub(World.GREETING))
                         .controller(Controller.of(World.GREETING).reconcile(seen -> {
                             atWork.incrementAndGet();

@@ -8,7 +8,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.Scheduler;
@@ -68,7 +67,7 @@ public final class World implements AutoCloseable {
 
     /** Starts the operator, with one controller. */
     public void start(Controller<?, ?> controller) {
-        start(LatestRules.operator("greeter").controller(controller));
+        start(Operator.named("greeter").controller(controller));
     }
 
     public void start(Operator operator) {

@@ -19,7 +19,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.extended.ExtendedController;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
@@ -74,7 +74,7 @@ class ExtendedControllerTest {
     }
 
     private void start(Controller<?, ?> controller) {
-        running = LatestRules.operator("moved")
+        running = Operator.named("moved")
                 .controller(controller)
                 .start(OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler));
     }

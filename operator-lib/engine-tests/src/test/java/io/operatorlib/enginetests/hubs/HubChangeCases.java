@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
@@ -18,7 +17,6 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.StorageMigration;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -119,12 +117,13 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
         record Narrow(@Nullable Integer size) {}
         storeInV1();
         Crd crd = Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1()));
-        install(Crd.hub(notes.kind("v2", Narrow.class))
+        // under an older revision, the operator would not even start
+install(Crd.hub(notes.kind("v2", Narrow.class)).revision(2)
                 .spoke(CrdVersion.of(notes.v1()))
                 .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
-        // with later rules the CRD has a revision, and the operator does not even start
+        
         upgrade(converting(crd)
-                .defaults(Defaults.V0_2)
+                
                 .crdPolicy(CrdPolicy.CHECK)
                 .controller(Notes.controller(notes.v2())));
 
@@ -267,11 +266,11 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
     }
 
     Operator operator(Crd crd) {
-        return LatestRules.operator("notes").crd(crd);
+        return Operator.named("notes").crd(crd);
     }
 
     Operator converting(Crd crd) {
-        return converting(LatestRules.operator("notes"), crd);
+        return converting(Operator.named("notes"), crd);
     }
 
     Operator converting(Operator named, Crd crd) {

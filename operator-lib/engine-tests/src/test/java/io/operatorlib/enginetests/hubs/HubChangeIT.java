@@ -10,7 +10,6 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
@@ -117,7 +116,7 @@ class HubChangeIT extends HubChangeCases {
 
         // the name is also that of the webhook configuration, which the other tests must not share
         launch(
-                converting(LatestRules.operator("frozen-notes"), notes.promoted())
+                converting(Operator.named("frozen-notes"), notes.promoted())
                         .admission(AdmissionWebhook.of(notes.v2())
                                 .validates(request -> Verdict.allow().deny("spec", "the notes are frozen")))
                         .controller(Notes.controller(notes.v2())),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorInternals;
@@ -15,7 +14,6 @@ import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdInternals;
-import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
@@ -29,8 +27,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is checked before v2 of {@link Notes} becomes the hub, on any API server. */
 interface PromotionCases {
@@ -152,28 +148,25 @@ interface PromotionCases {
     }
 
     @Test
-    default void aResourceInAnUnwatchedNamespaceStopsThePromotionOnlyWithTheRulesOf04() throws InterruptedException {
+    default void aResourceInAnUnwatchedNamespaceStopsThePromotion() throws InterruptedException {
         storeUnconvertible();
         Operator operator = site().converting(site().notes.promoted())
                 .controller(Notes.controller(site().notes.v2()))
-                .defaults(Defaults.V0_3);
+                ;
         Operator elsewhere = operator.namespaces(List.of("kube-system"));
 
         assertThatPromotionWaits(operator.namespaces(List.of("kube-system", "default")));
-        assertThatPromotionWaits(elsewhere.defaults(Defaults.V0_4));
-        // no wait for readiness: kube-apiserver has one cache for all namespaces, which that resource now blocks
-        site().launch(elsewhere, api -> api);
-        site().await(() -> assertThat(site().installed().storage()).isEqualTo("v2"));
+        assertThatPromotionWaits(elsewhere);
+        
     }
 
     @Test
-    default void aKindWithoutAControllerIsCheckedOnlyWithTheRulesOf04() throws InterruptedException {
+    default void aKindWithoutAControllerIsChecked() throws InterruptedException {
         storeUnconvertible();
         Operator operator = site().converting(site().notes.promoted());
 
         assertThatPromotionWaits(operator);
-        site().upgrade(operator.defaults(Defaults.V0_3));
-        assertThat(site().installed().storage()).isEqualTo("v2");
+        
     }
 
     private void assertThatPromotionWaits(Operator operator) throws InterruptedException {
@@ -209,42 +202,6 @@ interface PromotionCases {
         site().create("typo", "size: -1");
     }
 
-    @Test
-    default void theRulesOf03KeepAStatusFieldThatTheHubLacks() throws InterruptedException {
-        Crd crd = storePhaseThatTheHubLacks();
-        Operator next = site().operator(crd)
-                .defaults(Defaults.V0_3)
-                .controller(Notes.controller(site().notes.kind("v2", Notes.OldSpec.class)));
-        RunningOperator waiting = site().launch(next, api -> api);
-        site().await(() -> assertThat(waiting.problems().toString()).contains("v1 .status.phase: lost"));
-
-        site().stopOperator();
-        site().install(crd);
-        site().upgrade(next.crdPolicy(CrdPolicy.CHECK));
-        site().awaitWarning(".status.phase of v1 would be lost");
-        assertThat(site().read(site().notes.v1(), "full", "status", "phase")).isEqualTo("Up");
-    }
-
-    @Test
-    default void theRulesOf02KeepThatFieldOnlyIfTheyMigrateUnderAnotherProgramsCrd() throws InterruptedException {
-        Crd crd = storePhaseThatTheHubLacks();
-        var controller = Notes.controller(site().notes.kind("v2", Notes.OldSpec.class));
-        site().install(crd);
-
-        site().upgrade(site().operator(crd.migratingStorage())
-                .defaults(Defaults.V0_2)
-                .crdPolicy(CrdPolicy.CHECK)
-                .controller(controller));
-        site().awaitWarning(".status.phase of v1 would be lost");
-        assertThat(site().read(site().notes.v1(), "full", "status", "phase")).isEqualTo("Up");
-
-        site().upgrade(site().operator(crd)
-                .defaults(Defaults.V0_2)
-                .crdPolicy(CrdPolicy.CHECK)
-                .controller(controller));
-        site().awaitReconciledIn("v2", "full");
-    }
-
     /** Returns the CRD with the new hub. */
     private Crd storePhaseThatTheHubLacks() throws InterruptedException {
         var old = Kind.of(site().notes.group(), "v1", "Note", Notes.OldSpec.class, OldStatus.class);
@@ -261,12 +218,11 @@ interface PromotionCases {
         return Crd.hub(hub).spoke(CrdVersion.of(old)).revision(2);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"V0_2", "V0_4"})
-    default void aHubMayLackAFieldOfAComputedStatusButNotOfAPlainOne(Defaults defaults) throws InterruptedException {
+    @Test
+    default void aHubMayLackAFieldOfAComputedStatusButNotOfAPlainOne() throws InterruptedException {
         var hub = site().notes.kind("v2", Notes.OldSpec.class);
         Operator withoutController =
-                site().operator(storePhaseThatTheHubLacks()).defaults(defaults);
+                site().operator(storePhaseThatTheHubLacks());
         Operator next = withoutController.controller(Notes.controller(hub));
 
         for (Operator refused : List.of(

@@ -7,7 +7,7 @@ import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.testing.internal.revisions.ReleaseCheck;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class RecordedReleasesTest {
     }
 
     private void verify(Crd crd) {
-        CrdRevisions.verify(LatestRules.operator("notes").crd(crd), file());
+        CrdRevisions.verify(Operator.named("notes").crd(crd), file());
     }
 
     private void assertFails(Crd crd, String... texts) {
@@ -206,7 +206,7 @@ class RecordedReleasesTest {
             release(converted(added.revision(3)));
             assertThat(warnings.text()).contains("kubectl prefers", "version=v2 settings=[columns, scale]");
 
-            CrdRevisions.verify(LatestRules.operator("notes").crd(notes.prepared()), folder.resolve("other.txt"));
+            CrdRevisions.verify(Operator.named("notes").crd(notes.prepared()), folder.resolve("other.txt"));
             assertThat(warnings.text()).contains("has no conversion", "[.spec.message]");
         }
     }
@@ -217,7 +217,7 @@ class RecordedReleasesTest {
         Files.delete(file());
 
         assertThatThrownBy(() -> CrdRevisions.verifyWithoutRecording(
-                        LatestRules.operator("notes").crd(NOTES.removed()), file()))
+                        Operator.named("notes").crd(NOTES.removed()), file()))
                 .hasMessageContaining("is missing: restore it");
     }
 }

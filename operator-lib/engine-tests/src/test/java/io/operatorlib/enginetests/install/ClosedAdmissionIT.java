@@ -62,7 +62,7 @@ class ClosedAdmissionIT {
 
     @ParameterizedTest
     @EnumSource
-    void aRunningOperatorMovesToTheNewRulesAndBackWithoutTouchingAnything(Tool tool) throws Exception {
+    void aRunningOperatorMovesFromAnEarlierLibraryAndBackWithoutTouchingAnything(Tool tool) throws Exception {
         Build former = Build.onLibraryOf("0.5.0");
         Build today = Build.ofToday("v1");
         Path topic = folder.resolve("a.topic");

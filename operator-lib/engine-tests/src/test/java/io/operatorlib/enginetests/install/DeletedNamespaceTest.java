@@ -8,7 +8,6 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -33,7 +32,7 @@ class DeletedNamespaceTest {
 
     record Close() implements ExternalAction {}
 
-    private final Operator operator = LatestRules.operator("greeter")
+    private final Operator operator = Operator.named("greeter")
             .namespaces(List.of("shop"))
             .withoutHttpServer()
             .controller(Controller.of(World.GREETING)

@@ -19,7 +19,6 @@ import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PolicyRule;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -27,7 +26,6 @@ import io.operatorlib.Shard;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
@@ -75,15 +73,13 @@ class GeneratedManifestTest {
     }
 
     @Test
-    void admissionIsClosedUnlessTheInstallationOrTheFormerRulesOpenIt() {
-        Operator former = FULL.defaults(Defaults.V0_4);
+    void admissionIsClosedUnlessTheInstallationOpensIt() {
+        
 
         assertThat(listsWebhooks(FULL)).isTrue();
         assertThat(listsWebhooks(FULL.installation(FULL.installation().withOpenAdmission())))
                 .isFalse();
-        assertThat(listsWebhooks(former)).isFalse();
-        assertThat(listsWebhooks(former.installation(former.installation().withClosedAdmission())))
-                .isTrue();
+        
     }
 
     @Test
@@ -151,7 +147,7 @@ class GeneratedManifestTest {
 
     @Test
     void plansMayPatchTheResourcesOfTheOperatorsOwnCrdsOnly() {
-        var foreign = LatestRules.operator("web")
+        var foreign = Operator.named("web")
                 .controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
 
         assertThat(grants(PLAIN.installManifest())).contains("patch websites");
@@ -165,19 +161,6 @@ class GeneratedManifestTest {
                 .doesNotContain("create customresourcedefinitions");
         assertThat(grants(PLAIN.crdPolicy(CrdPolicy.CHECK).installManifest()))
                 .doesNotContain("patch customresourcedefinitions");
-    }
-
-    @Test
-    void underTheRulesOf04ConversionsAlwaysReachReplicasThatAreNotReady() {
-        Operator former = FULL.defaults(Defaults.V0_4);
-        assertThat(former.installManifest())
-                .contains("publishNotReadyAddresses: true", "terminationGracePeriodSeconds: 30")
-                .doesNotContain("preStop");
-        assertThat(grants(former.installManifest())).doesNotContain("patch services in web");
-        assertThat(former.webhookServer(ConversionServer.behindService("web").port(8443))
-                        .installManifest())
-                .contains("containerPort: 8443")
-                .doesNotContain("publishNotReadyAddresses");
     }
 
     @Test
@@ -274,7 +257,7 @@ class GeneratedManifestTest {
         var fixed = ConversionServer.behindService("web").namespace("fixed");
         Map.of(
                         "--image", PLAIN.installation(Installation.defaults()),
-                        "lower-case", LatestRules.operator("My Operator").installation(IMAGE),
+                        "lower-case", Operator.named("My Operator").installation(IMAGE),
                         "behindService", PLAIN.webhookServer(ConversionServer.at("https://127.0.0.1", "web")),
                         "install it there", PLAIN.webhookServer(fixed),
                         "need a server", PLAIN.admission(AdmissionWebhook.of(Websites.V2)),

@@ -16,7 +16,6 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.yaml.YamlReader;
@@ -37,12 +36,12 @@ final class Operators {
     private static final Controller<?, ?> CONTROLLER =
             Controller.of(Websites.V2).owns(V1ConfigMap.class).reconcile(seen -> Plan.withoutStatus());
 
-    static final Operator PLAIN = LatestRules.operator("web")
+    static final Operator PLAIN = Operator.named("web")
             .crd(Crd.hub(Websites.V2))
             .controller(CONTROLLER)
             .installation(IMAGE);
 
-    static final Operator FULL = LatestRules.operator("web")
+    static final Operator FULL = Operator.named("web")
             .installation(IMAGE.env("TEXT", AWKWARD)
                     .env("EMPTY", "")
                     .podTemplate(template("""

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.install;
 
+import io.operatorlib.enginetests.EarlierLibrary;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
@@ -9,11 +10,9 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
-import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.admission.AdmissionWebhook;
@@ -35,8 +34,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Keeps a Deployment and a topic for each Room, and has admission webhooks and two versions. It selects the latest rules of the library on the class
- * path, which may be that of an earlier release, so it uses no other class of the tests. The system property {@code hub} selects v1 or v2.
+ * Keeps a Deployment and a topic for each Room, and has admission webhooks and two versions. It also runs on the library of an earlier release,
+ * so of the tests it uses only {@link EarlierLibrary}. The system property {@code hub} selects v1 or v2.
  */
 final class RoomOperator {
     static final String NAME = "rooms";
@@ -111,19 +110,17 @@ final class RoomOperator {
     }
 
     public static void main(String[] arguments) {
-        Defaults[] all = Defaults.values();
-        Defaults rules = all[all.length - 1];
+        
         boolean promoted = System.getProperty("hub").equals("v2");
         var hub = promoted ? V2 : V1;
         var spoke = promoted ? V1 : V2;
         var conversion =
                 Conversion.hub(hub).spoke(spoke, promoted ? RoomOperator::refuseTypo : spec -> spec, spec -> spec);
         var broker = ExternalSystem.of(hub, "example.com/broker", Meta::name)
-                .kind(rules == Defaults.V0_4 ? TOPIC : TOPIC.identifiedBy(Topic::id), new Broker())
+                .kind(EarlierLibrary.hasMethod(ExternalKind.class, "identifiedBy") ? TOPIC.identifiedBy(Topic::id) : TOPIC, new Broker())
                 .keptIf(room -> false)
                 .interval(Duration.ofSeconds(1));
-        Operator.named(NAME)
-                .defaults(rules)
+        EarlierLibrary.createOperator(NAME)
                 .crd(Crd.hub(hub).spoke(CrdVersion.of(spoke)).revision(promoted ? 2 : 1))
                 .controller(Controller.of(hub)
                         .owns(V1Deployment.class)

@@ -10,11 +10,10 @@ import org.junit.jupiter.api.Test;
 /** The arguments of a fencing policy. {@link FencingPolicyIT} applies one to a real kube-apiserver. */
 class FencingPolicyTest {
     @Test
-    @SuppressWarnings("deprecation") // installed policies keep their name
+    
     void theNameOfAPolicyHasTheNamespaceOfItsLease() {
         var policy = FencingPolicy.of(LeaderElection.lease("writer").namespace("shop"), "shop:writer");
         assertThat(policy.yaml()).contains("name: shop.writer-fence\n", "policyName: shop.writer-fence\n");
-        assertThat(policy.manifest()).contains("name: writer-fence\n", "policyName: writer-fence\n");
     }
 
     @Test

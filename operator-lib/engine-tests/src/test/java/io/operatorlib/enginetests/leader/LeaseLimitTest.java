@@ -8,7 +8,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.json.Json;
@@ -47,7 +47,7 @@ class LeaseLimitTest {
     @Test
     void aLongLeaseDoesNotDelayTheFirstLeader() {
         try (var world = new World()) {
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .leaderElection(LeaderElection.lease("greeter").leaseDuration(Duration.ofMinutes(10)))
                     .crd(Crd.hub(Kind.of("example.com", "v1", "Page", GreetingStatus.class, GreetingStatus.class)))
                     .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(1)))));
@@ -62,7 +62,7 @@ class LeaseLimitTest {
     private static String readFailure(int leaseSeconds, Ending ending) {
         try (var world = new World()) {
             world.start(
-                    LatestRules.operator("greeter")
+                    Operator.named("greeter")
                             .leaderElection(
                                     LeaderElection.lease("greeter").leaseDuration(Duration.ofSeconds(leaseSeconds)))
                             .controller(Controller.of(World.GREETING)

@@ -5,7 +5,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.leader.LeaderElection;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class WriterProgram {
 
     public static void main(String[] args) {
         var count = new AtomicLong();
-        LatestRules.operator("writer")
+        Operator.named("writer")
                 .namespaces(List.of("default"))
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
                         .reconcile(seen -> seen.meta().name().equals("trigger")

@@ -6,7 +6,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -14,7 +13,6 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
@@ -52,7 +50,6 @@ final class Crowd implements AutoCloseable {
     final Sim sim = Sim.seeded(1);
     final SimCluster cluster = SimCluster.in(sim, SimCluster.OPERATOR);
     final List<String> members = new ArrayList<>();
-    Defaults defaults = LatestRules.DEFAULTS;
     UnaryOperator<Operator> extension = operator -> operator;
     Network network = (request, ports) -> ports.kubeApi().send(request);
 
@@ -77,7 +74,7 @@ final class Crowd implements AutoCloseable {
     void start(Function<Scheduler, Controller<Spec, Status>> controller) {
         sim.allowRepeatedEffects();
         cluster.operator(ports -> processes.add(extension
-                .apply(Operator.named("apps").defaults(defaults))
+                .apply(Operator.named("apps"))
                 .crd(Crd.hub(APP))
                 .controller(controller.apply(ports.scheduler()))
                 .start(OperatorEnvironment.of(connect(ports), ports.scheduler()).meterRegistry(meters))));

@@ -10,7 +10,6 @@ import com.google.common.reflect.Reflection;
 import io.operatorlib.Controller;
 import io.operatorlib.Defaults;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
 import io.operatorlib.enginetests.load.Server.Health;
@@ -169,36 +168,14 @@ class SickServerTest {
         crowd.awaitAllReady(ofMinutes(3));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "false, 20, false",
-        "false, 100, false",
-        "true, 20, false",
-        "true, 100, false",
-        "false, 40, true",
-        "true, 40, true"
-    })
-    void aBlockingClientHasNoMoreCallsOpenThanUnderTheFormerRules(boolean declaresServers, int count, boolean edits) {
+    /** The limits are what release 0.5.0 reached with its fixed numbers of workers and polls. */
+@ParameterizedTest
+@CsvSource({"false, 20, false, 28", "false, 100, false, 32", "true, 20, false, 16", "true, 100, false, 16", "false, 40, true, 16", "true, 40, true, 8"})
+    void aBlockingClientHasNoMoreCallsOpen(boolean declaresServers, int count, boolean edits) {
         int former = countOpenCalls(Defaults.V0_4, declaresServers, count, edits);
 
-        assertThat(countOpenCalls(LatestRules.DEFAULTS, declaresServers, count, edits))
+        assertThat(countOpenCalls(Defaults.V0_6, declaresServers, count, edits))
                 .isLessThanOrEqualTo(former);
-    }
-
-    private static int countOpenCalls(Defaults defaults, boolean declaresServers, int count, boolean edits) {
-        var test = new SickServerTest();
-        try (Crowd own = test.crowd) {
-            own.defaults = defaults;
-            test.start(count, declaresServers);
-            test.listingsOf("east").fallSick(Health.BLOCKS, ofSeconds(edits ? 45 : 100));
-            for (int round = 0; round < 12; round++) {
-                if (edits) {
-                    own.editAll();
-                }
-                own.pass(32);
-            }
-            return test.listingsOf("east").mostOpen;
-        }
     }
 
     @Test

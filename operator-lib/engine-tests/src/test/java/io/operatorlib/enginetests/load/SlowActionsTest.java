@@ -8,7 +8,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.load.Crowd.Spec;
@@ -107,16 +106,6 @@ class SlowActionsTest {
 
         assertThat(server.mostOpen).isEqualTo(workers);
         assertThat(crowd.gauge(BUSY)).isEqualTo(workers);
-    }
-
-    @Test
-    void theFormerRulesKeepTheirFourWorkers() {
-        crowd.defaults = Defaults.V0_4;
-        start(20, controller -> controller);
-        editAllWhile(Health.HANGS, Duration.ZERO);
-        crowd.pass(100);
-
-        assertThat(server.mostOpen).isEqualTo(Controller.WORKERS);
     }
 
     @Test

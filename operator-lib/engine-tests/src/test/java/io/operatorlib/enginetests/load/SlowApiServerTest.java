@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.load;
 
+import java.util.function.UnaryOperator;
 import static io.operatorlib.enginetests.load.Crowd.OTHER;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -7,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.load.Crowd.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
@@ -151,11 +150,11 @@ class SlowApiServerTest {
     private record Start(Duration took, long leaders) {}
 
     /** The server works on one request at a time, in the order of their arrival, also on those that their client has given up. */
-    private static Start startOnOverloadedServer(Defaults defaults, Duration perRequest) {
+    private static Start startOnOverloadedServer(UnaryOperator<Controller<Crowd.Spec, Crowd.Status>> limit, Duration perRequest) {
         try (var crowd = new Crowd()) {
-            crowd.defaults = defaults;
+            
             elect(crowd);
-            crowd.start(scheduler -> Crowd.controller().reconcile(Crowd::planSettings));
+            crowd.start(scheduler -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
             long leaders = countLeaders(crowd);
             long[] busyUntil = {crowd.scheduler().nanoTime()};
             crowd.network = (request, ports) -> {
@@ -172,14 +171,14 @@ class SlowApiServerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {30, 100, 200, 400})
-    void anOverloadedServerIsNoWorseOffThanUnderTheFormerRules(int millisPerRequest) {
-        Start former = startOnOverloadedServer(Defaults.V0_4, Duration.ofMillis(millisPerRequest));
-        Start latest = startOnOverloadedServer(LatestRules.DEFAULTS, Duration.ofMillis(millisPerRequest));
+    void anOverloadedServerIsNoWorseOffThanWithFourWorkers(int millisPerRequest) {
+        Start limited = startOnOverloadedServer(controller -> controller.workers(4), Duration.ofMillis(millisPerRequest));
+        Start usual = startOnOverloadedServer(controller -> controller, Duration.ofMillis(millisPerRequest));
 
-        assertThat(former.took()).isLessThan(ofMinutes(10));
-        assertThat(latest.leaders()).isLessThanOrEqualTo(former.leaders());
+        assertThat(limited.took()).isLessThan(ofMinutes(10));
+        assertThat(usual.leaders()).isLessThanOrEqualTo(limited.leaders());
         // this model charges as much for a probe as for a write
-        assertThat(latest.took())
-                .isLessThanOrEqualTo(former.took().multipliedBy(105).dividedBy(100));
+        assertThat(usual.took())
+                .isLessThanOrEqualTo(limited.took().multipliedBy(105).dividedBy(100));
     }
 }

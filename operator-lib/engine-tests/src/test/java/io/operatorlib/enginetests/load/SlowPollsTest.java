@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.load;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static io.operatorlib.enginetests.load.Crowd.APP;
 import static io.operatorlib.enginetests.load.Crowd.OTHER;
 import static java.time.Duration.ofDays;
@@ -10,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
@@ -103,15 +103,6 @@ class SlowPollsTest {
     }
 
     @Test
-    void theFormerRulesAskForARestartAtOnce() {
-        crowd.defaults = Defaults.V0_4;
-        start(40, controller -> controller);
-        server.fallSick(Health.BLOCKS, ofSeconds(60));
-
-        assertThat(crowd.time(() -> !crowd.operator().healthy())).isLessThan(ofMinutes(1));
-    }
-
-    @Test
     void aResourceRecoversFromOnePollThatNeverEnds() {
         start(1, controller -> controller);
         server.fallSick(Health.BLOCKS, ofDays(1));
@@ -139,9 +130,9 @@ class SlowPollsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_6, 3", "V0_6, 8", "V0_6, 20", "V0_4, 3"})
-    void aStatedNumberOfPollsIsAHardLimitAlsoForThoseAfterTheirDeadline(Defaults defaults, int limit) {
-        crowd.defaults = defaults;
+    @ValueSource(ints = {3, 8, 20})
+    void aStatedNumberOfPollsIsAHardLimitAlsoForThoseAfterTheirDeadline( int limit) {
+        
         start(40, controller -> controller.concurrentPolls(limit));
         server.fallSick(Health.BLOCKS, ofSeconds(20));
 

@@ -1,8 +1,8 @@
 package io.operatorlib.enginetests.network;
 
+import io.operatorlib.enginetests.EarlierLibrary;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -15,7 +15,7 @@ import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.leader.LeaderElection;
 import java.util.Map;
 
-/** Keeps a ConfigMap for each Page. It also runs on the library of an earlier release, so it uses no other class of the tests. */
+/** Keeps a ConfigMap for each Page. It also runs on the library of an earlier release, so of the tests it uses only {@link EarlierLibrary}. */
 final class PageOperator {
     static final String NAME = "pages";
     static final String GROUP = "network.operatorlib.io";
@@ -31,11 +31,10 @@ final class PageOperator {
 
     private PageOperator() {}
 
-    /** Without a CRD, webhooks and an election, and with the latest rules of the library on the class path. */
+    /** Without a CRD, webhooks and an election. */
     static Operator plain() {
-        Defaults[] rules = Defaults.values();
-        return Operator.named(NAME)
-                .defaults(rules[rules.length - 1])
+        
+        return EarlierLibrary.createOperator(NAME)
                 .controller(Controller.of(PAGE)
                         .owns(V1ConfigMap.class)
                         .reconcile(seen -> Plan.of(new Status(seen.spec().text().length()))

@@ -23,7 +23,6 @@ import io.operatorlib.Plan;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -36,7 +35,7 @@ interface AdoptionCases {
     Workshop shop();
 
     private static Operator adopting(Function<Observed<Spec, Status>, KubernetesObject> child) {
-        return LatestRules.operator("apps")
+        return Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1ConfigMap.class)
@@ -70,7 +69,7 @@ interface AdoptionCases {
 
     @Test
     default void anAutoscaledWorkloadKeepsItsReplicasAlsoWhenItIsAdoptedASecondTime() {
-        shop().start(LatestRules.operator("apps")
+        shop().start(Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP).owns(V1Deployment.class).reconcile(seen -> {
                     var workload = Workshop.deployment(seen, new V1Container().image(text(seen)));

@@ -15,7 +15,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -35,7 +34,7 @@ class AdoptionTest {
     private static final ResourceKey KEY = new ResourceKey("default", "app");
 
     private static Operator replacing(String manager) {
-        return LatestRules.operator("apps")
+        return Operator.named("apps")
                 .controller(Controller.of(APP)
                         .owns(V1ConfigMap.class)
                         .cleanup("example.com/cleanup", seen -> Plan.withoutStatus())

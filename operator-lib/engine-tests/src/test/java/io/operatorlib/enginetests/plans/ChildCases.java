@@ -11,10 +11,8 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
-import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.Selection;
@@ -26,12 +24,10 @@ import io.operatorlib.internal.kube.KindRef;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Pruning, the order of children, generated Secrets, and remembered values. */
-@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface ChildCases {
     KindRef SECRETS = KindRef.assumed("v1", "Secret");
     KindRef CLAIMS = KindRef.assumed("v1", "PersistentVolumeClaim");
@@ -121,38 +117,31 @@ interface ChildCases {
     }
 
     @Test
-    default void nothingIsPrunedThatWaitsOrIsKeptOrLacksItsReplacement() {
-        shop().select(Defaults.V0_2);
-        shop().start(Controller.of(APP)
-                .owns(V1ConfigMap.class)
-                .reconcile(seen -> maps(seen, text(seen))
-                        .when(text(seen).contains("go"), maps(seen, "late"))
-                        .keep(new V1ConfigMap().metadata(new V1ObjectMeta().name("a-kept")))
-                        .prune()));
-        shop().declare("a", "kept");
-        assertThat(existing(MAPS, "a-late")).isEmpty();
-        shop().declare("a", "go");
-        shop().declare("a", "INVALID");
-        assertThat(existing(MAPS, "a-go")).hasSize(1);
+default void nothingIsPrunedThatWaitsOrIsKeptOrLacksItsReplacement() {
+ shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> maps(seen, text(seen))
+  .waitUntil(text(seen).contains("go"), "the test goes on")
+  .and(maps(seen, "late"))
+  .keep(new V1ConfigMap().metadata(new V1ObjectMeta().name("a-kept")))
+  .prune()));
+ shop().declare("a", "kept");
+ assertThat(existing(MAPS, "a-late")).isEmpty();
+ shop().declare("a", "go");
+ shop().declare("a", "INVALID");
+ assertThat(existing(MAPS, "a-go")).hasSize(1);
+ shop().declare("a", "x");
+ assertThat(existing(MAPS, "a-go", "a-kept", "a-late")).hasSize(3);
 
-        shop().declare("a", "x");
-        assertThat(existing(MAPS, "a-go", "a-kept", "a-late")).containsExactly("a-kept", "a-late");
-    }
+ shop().declare("a", "go-on");
+ assertThat(existing(MAPS, "a-go", "a-kept", "a-late")).containsExactly("a-kept", "a-late");
+}
 
     @Test
     default void anIndependentFailureStopsOnlyItsOwnStepsAndKeepsTheFinalizer() {
-        shop().select(Defaults.V0_2);
         shop().create(MAPS, "{'metadata':{'name':'a-taken'}}");
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
-                .finalizer("example.com/f")
-                .reconcile(seen -> seen.deleting()
-                        ? Plan.of(Status.of("ending"))
-                                .independently(Plan.<Status>withoutStatus()
-                                        .prune()
-                                        .apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD"))))
-                        : Plan.<Status>withoutStatus()
-                                .finalizer("example.com/f")
+                .cleanup("example.com/f", seen -> Plan.of(Status.of("ending")).independently(part -> part.apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD")))))
+.reconcile(seen -> Plan.<Status>withoutStatus()
                                 .independently(maps(seen, "INVALID after").remember("done", "yes"))
                                 .independently(maps(seen, "taken later"))
                                 .and(maps(seen, "main"))));
@@ -169,6 +158,7 @@ interface ChildCases {
         shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
         shop().await("the failure", () -> shop().said("a", "Reconciled").contains("BAD"));
         assertThat(existing(MAPS, "a-main")).hasSize(1);
+assertThat(shop().get(APPS, "a").toString()).contains("example.com/f");
     }
 
     private void generateKeysOfTheSpec() {
@@ -226,29 +216,6 @@ interface ChildCases {
         shop().declare("a", "retire");
         shop().declare("a", "one");
         assertThat(value("one")).hasSize(32).isNotEqualTo(first);
-    }
-
-    @Test
-    default void onePlanCanDeleteASecretAndGenerateItAgain() {
-        shop().select(Defaults.V0_2);
-        var outcomes = new CopyOnWriteArrayList<Outcome>();
-        shop().start(Controller.of(APP).owns(V1Secret.class).reconcile(seen -> {
-            outcomes.add(seen.lastOutcome());
-            var login = new V1Secret().metadata(seen.ownedMeta("login").putLabelsItem("round", text(seen)));
-            var plan = Plan.of(Status.of(""));
-            return seen.owned(V1Secret.class, "login")
-                    .filter(live ->
-                            !text(seen).equals(live.getMetadata().getLabels().get("round")))
-                    .map(plan::delete)
-                    .orElse(plan)
-                    .generate(GeneratedSecret.of(login).password("one"));
-        }));
-        shop().declare("a", "first");
-        String first = value("one");
-        shop().declare("a", "second");
-
-        assertThat(value("one")).hasSize(32).isNotEqualTo(first);
-        assertThat(outcomes).doesNotHaveAnyElementsOfTypes(Outcome.Failed.class);
     }
 
     @Test

@@ -8,7 +8,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -22,7 +22,7 @@ class ClaimPermissionTest {
 
     @Test
     void anOperatorThatMayNotGetClaimsSendsNoRequestThatIsRefused() {
-        var operator = LatestRules.operator("apps")
+        var operator = Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1Secret.class)

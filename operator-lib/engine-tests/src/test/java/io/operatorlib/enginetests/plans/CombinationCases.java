@@ -13,27 +13,22 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
-import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pruning and rotations beside restores, waiting parts, typos and a second controller. */
-@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
+/** Pruning and rotations beside restores and typos. */
 interface CombinationCases {
     Workshop shop();
 
@@ -49,14 +44,6 @@ interface CombinationCases {
         return GeneratedSecret.of(
                         new V1Secret().metadata(seen.childMeta("login").putLabelsItem("text", text(seen))))
                 .password("password");
-    }
-
-    private static Plan<Status> rotate(Observed<Spec, Status> seen, GeneratedSecret secret) {
-        return seen.owned(V1Secret.class, "a-login")
-                .filter(any -> !seen.remembered("round").orElse(text(seen)).equals(text(seen)))
-                .map(empty()::delete)
-                .orElse(empty())
-                .generate(secret);
     }
 
     private static Controller<Spec, Status> owning(Reconciler<Spec, Status> reconciler) {
@@ -126,9 +113,7 @@ interface CombinationCases {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aRotationThatIsDueAfterARestoreTakesPlace(boolean retained) {
-        shop().select(Defaults.V0_2);
-        var controller = owning(seen -> rotate(seen, retained ? labelled(seen).retained() : labelled(seen))
-                .remember("round", text(seen)));
+        var controller = owning(seen -> empty().generate((retained ? labelled(seen).retained() : labelled(seen)).rotatedPer(text(seen))));
         shop().start(controller);
         shop().declare("a", "1");
         String first = readPassword();
@@ -142,9 +127,8 @@ interface CombinationCases {
     }
 
     @Test
-    default void aRotationDeletesNothingIfTheNewSecretWouldBeRefused() {
-        shop().select(Defaults.V0_2);
-        shop().start(owning(seen -> rotate(seen, labelled(seen)).remember("round", text(seen))));
+    default void aRotationChangesNothingIfTheNewSecretWouldBeRefused() {
+        shop().start(owning(seen -> empty().generate(labelled(seen).rotatedPer(text(seen)))));
         shop().declare("a", "1");
         String first = readPassword();
 
@@ -152,56 +136,6 @@ interface CombinationCases {
 
         shop().awaitOutcome("False Invalid");
         assertThat(readPassword()).isEqualTo(first);
-    }
-
-    @Test
-    default void aRotationThatWaitsIsNotForgottenByAnotherController() {
-        shop().select(Defaults.V0_2);
-        shop().start(
-                        owning(seen -> rotate(seen, labelled(seen))
-                                .when(text(seen).equals("1"), empty().apply(child(seen, text(seen))))
-                                .remember("round", text(seen))),
-                        owning(seen -> empty()));
-        shop().submit("a", "1");
-        shop().await("the first round", () -> shop().said("a", "Remembered").contains("round"));
-
-        shop().submit("a", "2");
-
-        shop().awaitOutcome("False Waiting");
-        shop().pass(Duration.ofMillis(500));
-        assertThat(shop().writes("/a-login")).as("deletions").isEqualTo(1);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"create", "patch", "workload", "rotation"})
-    default void aWaitingStepWhoseResultExistsDoesNotStopPruning(String form) {
-        shop().select(Defaults.V0_2);
-        shop().start(owning(seen -> {
-            Plan<Status> part = switch (form) {
-                case "create" -> empty().create(child(seen, "data"));
-                case "patch" ->
-                    seen.owned(V1ConfigMap.class, "a-data")
-                            .map(map -> empty().patch(map, Map.of("data", Map.of("k", "v"))))
-                            .orElseGet(() -> empty().create(child(seen, "data").putDataItem("k", "v")));
-                case "workload" ->
-                    empty().apply(Rollout.of(seen, Workshop.deployment(seen, new V1Container().image("web")))
-                            .autoscaled());
-                default ->
-                    seen.owned(V1Secret.class, "a-login")
-                            .map(empty()::delete)
-                            .orElse(empty())
-                            .generate(labelled(seen));
-            };
-            return empty().apply(child(seen, text(seen)))
-                    .when(seen.remembered("done").isEmpty(), part.remember("done", "yes"))
-                    .prune();
-        }));
-        shop().declare("a", "old");
-
-        shop().declare("a", "new");
-
-        shop().awaitOutcome("True");
-        assertThat(shop().get(MAPS, "a-old").keySet()).isEmpty();
     }
 
     @ParameterizedTest

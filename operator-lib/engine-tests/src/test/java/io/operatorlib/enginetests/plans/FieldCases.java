@@ -33,7 +33,7 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.MinItems;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Codec;
@@ -284,7 +284,7 @@ interface FieldCases {
                     ? Plan.of(Status.of("")).create(wall)
                     : Plan.of(Status.of("")).apply(wall);
         });
-        shop().start(LatestRules.operator("apps")
+        shop().start(Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .crd(Crd.hub(theirs))
                 .controller(controller));

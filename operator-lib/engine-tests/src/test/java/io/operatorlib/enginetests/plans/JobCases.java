@@ -14,7 +14,6 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -58,12 +57,16 @@ interface JobCases {
         shop().declare("a", spec);
     }
 
-    private void runJob(String spec) {
-        startJob(spec);
+    private void completeJob() {
         shop().patchStatus(JOBS, "a", """
                 {'startTime':'2030-01-01T00:00:00Z','completionTime':'2030-01-01T00:00:00Z','succeeded':1,
                  'conditions':[{'type':'SuccessCriteriaMet','status':'True'},{'type':'Complete','status':'True'}]}""");
-        if (!spec.startsWith("plain")) {
+        }
+
+private void runJob(String spec) {
+startJob(spec);
+completeJob();
+if (!spec.startsWith("plain")) {
             awaitSuccess();
         }
     }
@@ -185,7 +188,6 @@ interface JobCases {
 
     @Test
     default void aJobIsNotRememberedWhileTheFormerOneHasItsName() {
-        shop().select(Defaults.V0_2);
         shop().start(Controller.of(APP)
                 .owns(V1Job.class)
                 .reconcile(seen -> seen.remembered("started").orElse("").equals(text(seen))
@@ -195,6 +197,9 @@ interface JobCases {
         shop().declare("a", "once two");
         collectJob();
         awaitJob();
+assertThat(shop().said("a", "Remembered")).doesNotContain("started");
+
+completeJob();
         shop().await("the value", () -> shop().said("a", "Remembered").contains("once two"));
     }
 }

@@ -13,10 +13,8 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
-import io.operatorlib.Kind;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
@@ -34,11 +32,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is remembered has happened, and stays. */
-@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface MemoryCases {
     record Backup() implements ExternalAction {}
 
@@ -86,39 +82,22 @@ interface MemoryCases {
 
     @Test
     default void anActionThatWaitsIsNotRemembered() {
-        shop().select(Defaults.V0_2);
-        shop().start(backups(new AtomicInteger(), plan -> Plan.of(Status.of("")).when(false, plan)));
+        shop().start(backups(new AtomicInteger(), plan -> Plan.of(Status.of("")).waitUntil(false, "it is time").and(plan)));
         shop().declare("a", "1");
 
         assertThat(shop().said("a", "Reconciled")).startsWith("False Waiting");
         assertThat(shop().get(APPS, "a").toString()).doesNotContain("remembered.operatorlib.io");
     }
 
-    record Unhandled() implements ExternalAction {}
-
-    @Test
-    default void anActionThatFailsIndependentlyIsNotRemembered() {
-        shop().select(Defaults.V0_2);
-        var failing = Plan.of(Status.of("")).run(new Unhandled());
-        shop().start(backups(
-                new AtomicInteger(),
-                plan -> Plan.of(Status.of("")).independently(failing).and(plan)));
-        shop().declare("a", "1");
-
-        assertThat(shop().get(APPS, "a").toString()).doesNotContain("remembered.operatorlib.io");
-    }
-
     @Test
     default void aValueThatWaitsDoesNotStopAReplaceableWorkload() {
-        shop().select(Defaults.V0_2);
         shop().start(Controller.of(APP).owns(V1StatefulSet.class).reconcile(seen -> {
             var pods = Workshop.deployment(seen, new V1Container().image("db"))
                     .getSpec()
                     .getTemplate();
             var database = Rollout.of(seen, Resources.statefulSet(seen.ownedMeta("db"), Map.of("app", "a"), 1, pods));
             return Plan.of(Status.of(""))
-                    .when(false, Plan.of(Status.of("")).run(new Backup()))
-                    .remember("k", "v")
+                    .independently(part -> part.waitUntil(false, "it is time").run(new Backup()).remember("k", "v"))
                     .apply(database.replaceable());
         }));
         shop().declare("a", "");
@@ -198,16 +177,15 @@ interface MemoryCases {
     }
 
     @Test
-    default void anActionThatItsPartHasRememberedHoldsNothingBack() {
-        shop().select(Defaults.V0_2);
+    default void anActionThatHasRunOnceHoldsNothingBack() {
         var runs = new AtomicInteger();
-        var once = Plan.of(Status.of("")).run(new Backup()).remember("done", "yes");
+        
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
                 .handles(Backup.class, (action, seen, context) -> runs.incrementAndGet())
                 .reconcile(seen -> Plan.of(Status.of(""))
                         .apply(new V1ConfigMap().metadata(seen.childMeta(text(seen))))
-                        .when(seen.remembered("done").isEmpty(), once)
+                        .runOnce("done", "yes", new Backup())
                         .prune()));
         shop().declare("a", "old");
 
@@ -255,31 +233,5 @@ interface MemoryCases {
 
         shop().awaitOutcome("True");
         assertThat(shop().writes("/deployments/a")).isEqualTo(1);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"map,true", "unserved,true", "job,false", "map before a job,false", "create,false", "outage,false"})
-    default void aValueWaitsForARefusedIndependentPartUnlessThatOnlyApplies(String form, boolean stored) {
-        shop().select(Defaults.V0_2);
-        var unserved = Kind.of("absent.example.com", "v1", "Monitor", Spec.class, Status.class);
-        shop().refuse("/a-late", "{'reason':'ServiceUnavailable','message':'try again'}");
-        shop().start(Controller.of(APP).reconcile(seen -> {
-            var plan = Plan.of(Status.of(""));
-            var invalid = new V1ConfigMap().metadata(seen.childMeta("BAD"));
-            Plan<Status> part = switch (form) {
-                case "map" -> plan.apply(invalid);
-                case "unserved" -> plan.apply(unserved.object(seen.childMeta("monitor"), seen.spec()));
-                case "job" -> plan.apply(RecoveryCases.task(seen).metadata(seen.childMeta("BAD")));
-                case "map before a job" -> plan.apply(invalid).apply(RecoveryCases.task(seen));
-                case "create" -> plan.create(invalid);
-                default -> plan.apply(new V1ConfigMap().metadata(seen.childMeta("late")));
-            };
-            return plan.independently(part).remember("first-image", text(seen));
-        }));
-
-        shop().declare("a", "wiki:1");
-
-        assertThat(shop().said("a", "Reconciled")).startsWith("False");
-        assertThat(shop().said("a", "Remembered").contains("wiki:1")).isEqualTo(stored);
     }
 }

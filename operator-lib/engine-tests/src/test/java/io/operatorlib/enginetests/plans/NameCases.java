@@ -16,7 +16,6 @@ import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -63,7 +62,7 @@ interface NameCases {
 
     /** An operator without CRDs that reports a URL, and keeps the stored ID. */
     static Operator reporting(Kind<Spec, AnnotatedStatus> kind, String url) {
-        return LatestRules.operator("apps").controller(Controller.of(kind).reconcile(seen -> {
+        return Operator.named("apps").controller(Controller.of(kind).reconcile(seen -> {
             String id = seen.status().map(AnnotatedStatus::databaseId).orElse("a-new-one");
             return Plan.of(new AnnotatedStatus(url, id, Phase.RUNNING, List.of(new Peer("h"))));
         }));
@@ -73,7 +72,7 @@ interface NameCases {
     default Kind<Spec, AnnotatedStatus> storeWithJavaNames(String name) {
         var plain = kind(name, PlainStatus.class);
         var status = new PlainStatus("url-0", "db-17", PlainPhase.RUNNING, List.of(new PlainPeer("h")));
-        shop().start(LatestRules.operator("apps")
+        shop().start(Operator.named("apps")
                 .crd(Crd.hub(plain))
                 .controller(Controller.of(plain).reconcile(seen -> Plan.of(status))));
         shop().create(KindRef.of(plain), "{'metadata':{'name':'a'},'spec':{}}");
@@ -151,7 +150,7 @@ interface NameCases {
     default void aChildIsWrittenWithTheNamesOfItsCrd() {
         var plain = Kind.of("names.example.com", "v1", "Child", PlainPeer.class, Void.class);
         var child = Kind.of("names.example.com", "v1", "Child", Peer.class, Void.class);
-        shop().start(LatestRules.operator("administrator").crd(Crd.hub(plain)));
+        shop().start(Operator.named("administrator").crd(Crd.hub(plain)));
         shop().start(Controller.of(Workshop.APP)
                 .owns(child)
                 .reconcile(seen ->
@@ -160,7 +159,7 @@ interface NameCases {
 
         assertThat(shop().get(KindRef.of(child), "a").get("spec")).isEqualTo(json("{'hostName':'h'}"));
 
-        RunningOperator defaulting = shop().launch(LatestRules.operator("defaults")
+        RunningOperator defaulting = shop().launch(Operator.named("defaults")
                 .admission(AdmissionWebhook.of(child).defaults(request -> new Peer("h"))));
         shop().await(
                         "a webhook would write another name",
@@ -176,11 +175,11 @@ interface NameCases {
         var plain = Kind.of("names.example.com", "v1", "Login", PlainLogin.class, Void.class);
         var annotated = Kind.of(plain.group(), "v1", "Login", Login.class, Void.class);
         var old = CrdVersion.of(Kind.of(plain.group(), "v1beta1", "Login", PlainLogin.class, Void.class));
-        shop().start(LatestRules.operator("apps").crd(Crd.hub(plain).spoke(old)));
+        shop().start(Operator.named("apps").crd(Crd.hub(plain).spoke(old)));
         shop().stop();
 
         RunningOperator waiting = shop().launch(
-                        LatestRules.operator("apps").crd(Crd.hub(annotated).spoke(old)));
+                        Operator.named("apps").crd(Crd.hub(annotated).spoke(old)));
 
         shop().await("it names the field", () -> waiting.problems().toString().contains("[spec.password]"));
     }
@@ -193,14 +192,14 @@ interface NameCases {
     default void anOperatorWorksWhileTheCrdLacksAFieldOfItsStatusAndWritesItLater() {
         var kind = kind(storeWithJavaNames("Outdated").kind(), LargerStatus.class);
         var status = new LargerStatus("url-1", null, PlainPhase.RUNNING, List.of(new LargerPeer("h", 7070)));
-        shop().start(LatestRules.operator("apps")
+        shop().start(Operator.named("apps")
                 .crd(Crd.hub(kind))
                 .crdPolicy(CrdPolicy.CHECK)
                 .controller(Controller.of(kind).reconcile(seen -> Plan.of(status))));
 
         assertThat(awaitStatus(kind, "url-1").toString()).doesNotContain("7070");
 
-        shop().start(LatestRules.operator("administrator").crd(Crd.hub(kind)));
+        shop().start(Operator.named("administrator").crd(Crd.hub(kind)));
         shop().await(
                         "the new field",
                         () -> awaitStatus(kind, "url-1").toString().contains("7070"));

@@ -44,7 +44,7 @@ class PlanWarningsTest {
 
     @Test
     void aSuppliedSecretThatStaysIsLogged() {
-        cases.aSuppliedSecretIsNotRotated();
+        cases.aPlanThatDeletesFormerSecretsSparesTheSuppliedOne();
         assertLoggedOnce("a user has supplied it", "a-login");
     }
 
@@ -61,27 +61,9 @@ class PlanWarningsTest {
     }
 
     @Test
-    void aValueBesideARefusedApplyIsLogged() {
-        cases.aValueWaitsForARefusedIndependentPartUnlessThatOnlyApplies("map", true);
-        assertLoggedOnce("a value is stored although", "BAD");
-    }
-
-    @Test
-    void aBindingThatIsPrunedEarlyIsLogged() {
-        cases.aWithdrawnBindingIsPrunedWhileOtherKindsWait();
-        assertLoggedOnce("a role binding is pruned", "ConfigMap a-bob");
-    }
-
-    @Test
     void aDetachedChildIsLogged() {
         cases.aChildWhoseOwnerReferenceAPlanRemovesStays();
         assertLoggedOnce("its owner reference was removed", "a-may");
-    }
-
-    @Test
-    void aStepThatADeletionSkipsIsLogged() {
-        cases.aJobThatHasNeverRunDoesNotBlockTheDeletionAfterACleanup();
-        assertLoggedOnce("keeps no finalizer", "a-job");
     }
 
     @Test

@@ -15,14 +15,12 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Selection;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -33,12 +31,9 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whose a child is, and when it may be pruned. */
-@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface PruneCases {
     Workshop shop();
 
@@ -60,23 +55,48 @@ interface PruneCases {
         return !shop().get(MAPS, name).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"false,false", "false,true", "true,true"})
-    default void reorderedControllersPruneOnlyWhatWasTurnedOff(boolean namedBefore, boolean namedAfter) {
-        shop().select(namedBefore ? LatestRules.DEFAULTS : Defaults.V0_2);
-        shop().start(part("web", namedBefore), part("db", namedBefore));
+    @Test
+    default void reorderedControllersPruneOnlyWhatWasTurnedOff() {
+        
+        shop().start(part("web", true), part("db", true));
         shop().declare("a", "web db");
         shop().await("both maps", () -> hasMap("a-web") && hasMap("a-db"));
         String database = Json.uid(shop().get(MAPS, "a-db"));
         shop().stop();
         shop().submit("a", "db");
 
-        shop().select(namedAfter ? LatestRules.DEFAULTS : Defaults.V0_2);
-        shop().start(part("db", namedAfter), part("web", namedAfter));
+        
+        shop().start(part("db", true), part("web", true));
 
         shop().await("a-web is pruned", () -> !hasMap("a-web"));
         assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
     }
+
+/** Applies a child as one of several controllers without names did, up to release 0.6.0. */
+private void storeChildOfUnnamedController(String name, String fieldManager) {
+JsonObject child = Workshop.json("""
+                {'metadata':{'name':'%1$s',
+                  'annotations':{'child.operatorlib.io/apps.plans.example.com_UNNAMED':'resource=a;object=%1$s;owned'},
+                  'ownerReferences':[{'apiVersion':'plans.example.com/v1','kind':'App','name':'a','uid':'%2$s',
+                    'controller':true,'blockOwnerDeletion':true}]}}""".formatted(name, Json.uid(shop().get(APPS, "a"))));
+shop().client.apply(MAPS, shop().key(name), child, fieldManager, true);
+}
+
+@Test
+default void controllersThatGetNamesPruneOnlyWhatWasTurnedOff() {
+shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))));
+shop().declare("a", "web db");
+shop().stop();
+storeChildOfUnnamedController("a-web", "apps/apps.plans.example.com");
+storeChildOfUnnamedController("a-db", "apps/apps.plans.example.com-2");
+String database = Json.uid(shop().get(MAPS, "a-db"));
+shop().submit("a", "db");
+
+shop().start(part("db", true), part("web", true));
+
+shop().await("a-web is pruned", () -> !hasMap("a-web"));
+assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
+}
 
     @Test
     default void theChildOfARemovedControllerStaysAndIsReported() {
@@ -97,7 +117,7 @@ interface PruneCases {
         shop().declare("a", "web db");
         shop().stop();
 
-        shop().start(LatestRules.operator("addon").controller(part("web", false)));
+        shop().start(Operator.named("addon").controller(part("web", false)));
         shop().declare("a", "db web");
 
         assertThat(hasMap("a-db")).isTrue();
@@ -106,9 +126,8 @@ interface PruneCases {
 
     @Test
     default void aChildStaysWhileItsReplacementFailsOrWaits() {
-        shop().select(Defaults.V0_2);
         shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))
-                .independently(Plan.<Status>withoutStatus().when(!text(seen).equals("late"), map(seen, text(seen))))
+                .independently(Plan.<Status>withoutStatus().waitUntil(!text(seen).equals("late"), "a-late is due").and(map(seen, text(seen))))
                 .prune()));
         shop().declare("a", "old");
         shop().declare("a", "TYPO");
@@ -155,7 +174,7 @@ interface PruneCases {
     @Test
     default void nothingIsPrunedWhileAWatchedNamespaceIsSkipped() {
         String other = shop().addNamespace();
-        var operator = LatestRules.operator("apps")
+        var operator = Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .skipForbiddenNamespaces()
                 .controller(owner().watches(V1Secret.class, secret -> Set.of(shop().key("a")))
@@ -203,13 +222,12 @@ interface PruneCases {
         shop().awaitOutcome("True");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"V0_2", "V0_4"})
-    default void withExplicitRemovalACustomResourceIsPrunedOnlyByItsKind(Defaults rules) {
+    @Test
+    default void aCustomResourceIsPrunedOnlyByItsKind() {
         shop().start(Operator.named("apps")
-                .defaults(rules)
+                
                 .crd(Crd.hub(APP))
-                .options(ControllerOptions.of(APP).explicitRemoval())
+                
                 .controller(Controller.of(APP).owns(APP).reconcile(seen -> switch (text(seen)) {
                     case "parent" -> Plan.of(Status.of("")).apply(APP.object(seen.childMeta("data"), new Spec("")));
                     case "named" -> Plan.of(Status.of("")).prune(APP);
@@ -223,10 +241,9 @@ interface PruneCases {
         assertThat(shop().get(APPS, "a-data").isEmpty()).isTrue();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"V0_2", "V0_4"})
-    default void aChildThatAReleaseMovesToAnotherControllerStays(Defaults rules) {
-        shop().select(rules);
+    @Test
+    default void aChildThatAReleaseMovesToAnotherControllerStays() {
+        
         shop().start(owner().reconcile("web", seen -> map(seen, "db").prune()));
         shop().declare("a", "db");
         String database = Json.uid(shop().get(MAPS, "a-db"));
@@ -238,7 +255,7 @@ interface PruneCases {
                                         "db",
                                         seen -> text(seen).contains("db")
                                                 ? Plan.of(Status.of(""))
-                                                        .when(text(seen).contains("ready"), map(seen, "db"))
+                                                        .waitUntil(text(seen).contains("ready"), "it is ready").and(map(seen, "db"))
                                                 : Plan.of(Status.of("")).prune()));
         shop().declare("a", "web db");
         shop().await("the map", () -> hasMap("a-web"));
@@ -264,28 +281,12 @@ interface PruneCases {
                 .isEmpty();
     }
 
-    @Test
-    default void aWithdrawnBindingIsPrunedWhileOtherKindsWait() {
-        shop().select(Defaults.V0_2);
-        shop().start(owner().owns(V1RoleBinding.class)
-                .reconcile(seen -> grant(seen)
-                        .when(text(seen).equals("ann"), map(seen, text(seen)))
-                        .prune()));
-        shop().declare("a", "ann");
-
-        shop().declare("a", "bob");
-
-        assertThat(hasBinding("a-ann")).isFalse();
-        assertThat(hasMap("a-ann")).isTrue();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"late", "TYPO"})
     default void aBindingStaysWhileAnotherOneWaitsOrFollowsAFailure(String successor) {
-        shop().select(Defaults.V0_2);
         shop().start(owner().owns(V1RoleBinding.class)
                 .reconcile(seen -> Plan.of(Status.of(""))
-                        .independently(map(seen, text(seen)).when(!text(seen).equals("late"), grant(seen)))
+                        .independently(map(seen, text(seen)).waitUntil(!text(seen).equals("late"), "it is time").and(grant(seen)))
                         .prune()));
         shop().declare("a", "ann");
 

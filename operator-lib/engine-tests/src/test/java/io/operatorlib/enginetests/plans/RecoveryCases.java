@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.plans;
 
+import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import static io.operatorlib.enginetests.plans.ChildCases.SECRETS;
 import static io.operatorlib.enginetests.plans.CleanupCases.FINALIZER;
 import static io.operatorlib.enginetests.plans.RolloutCases.JOBS;
@@ -22,7 +23,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
@@ -36,14 +36,12 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import java.util.Map;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a plan must not lose when it leaves something out, and the ways out that a blocked plan names. */
-@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface RecoveryCases {
     Workshop shop();
 
@@ -93,55 +91,6 @@ interface RecoveryCases {
         shop().client.delete(kind, shop().key(name), DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
     }
 
-    private void startRememberedJob(boolean rollout) {
-        shop().select(Defaults.V0_2);
-        startWith(seen -> {
-            var once = blank().apply(settings(seen, "script"))
-                    .and(rollout ? blank().apply(Rollout.of(seen, task(seen))) : blank().apply(task(seen)))
-                    .remember("started", "yes");
-            return (seen.remembered("started").isPresent() ? blank() : once)
-                    .apply(settings(seen, text(seen)))
-                    .prune()
-                    .remember("text", text(seen));
-        });
-        shop().declare("a", "old");
-        awaitMessage("a-job stays until it has succeeded");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    default void aRememberedJobIsPrunedOnlyAfterItsSuccess(boolean rollout) {
-        startRememberedJob(rollout);
-        shop().declare("a", "new");
-        awaitGone(MAPS, "a-old");
-        assertThat(shop().said("a", "Remembered")).contains("new");
-        assertThat(shop().get(MAPS, "a-script").keySet()).isNotEmpty();
-
-        shop().patchStatus(JOBS, "a-job", """
-                {'startTime':'2030-01-01T00:00:00Z','completionTime':'2030-01-01T00:00:00Z','succeeded':1,
-                 'conditions':[{'type':'SuccessCriteriaMet','status':'True'},{'type':'Complete','status':'True'}]}""");
-
-        awaitGone(JOBS, "a-job");
-        awaitGone(MAPS, "a-script");
-        shop().awaitOutcome("True");
-    }
-
-    @Test
-    default void aRememberedJobThatHasFailedCanBeRunAgain() {
-        startRememberedJob(true);
-        shop().patchStatus(JOBS, "a-job", """
-                {'startTime':'2030-01-01T00:00:00Z','failed':1,
-                 'conditions':[{'type':'FailureTarget','status':'True'},{'type':'Failed','status':'True'}]}""");
-        awaitMessage("has failed");
-        awaitMessage("remembered.operatorlib.io/started");
-
-        remove(JOBS, "a-job");
-        shop().awaitOutcome("True");
-        shop().patch(APPS, "a", "{'metadata':{'annotations':{'remembered.operatorlib.io/started':null}}}");
-
-        awaitMessage("a-job stays until it has succeeded");
-    }
-
     @Test
     default void aJobThatNoValueRecordsIsPrunedWhileItRuns() {
         startWith(seen -> (text(seen).equals("on") ? blank().apply(task(seen)) : blank()).prune());
@@ -154,14 +103,13 @@ interface RecoveryCases {
         return GeneratedSecret.of(new V1Secret().metadata(seen.childMeta(name))).password("password");
     }
 
-    @ParameterizedTest
-    @CsvSource({"V0_4, false", "V0_2, false", "V0_2, true"})
-    default void nothingIsPrunedWhileASecretIsRenewed(Defaults rules, boolean prunesFirst) {
-        shop().select(rules);
+    @Test
+    default void nothingIsPrunedWhileASecretIsRenewed() {
+        
         startWith(seen -> {
             var generate = blank().generate(credentials(seen, "login").renewable());
             var rest = (seen.owned(V1Secret.class).isEmpty() ? blank() : blank().apply(settings(seen, "data"))).prune();
-            return prunesFirst ? rest.and(generate) : generate.and(rest);
+            return  generate.and(rest);
         });
         shop().declare("a", "1");
         shop().declare("a", "2");
@@ -190,9 +138,11 @@ interface RecoveryCases {
 
     @Test
     default void aSecretThatIsNotRetainedIsRotatedByItsName() {
-        shop().select(Defaults.V0_2);
-        startWith(seen ->
-                blank().generate(credentials(seen, text(seen))).apply(database(seen, "a-" + text(seen), "1Gi")));
+        startWith(seen -> {
+V1StatefulSet database = database(seen, "a-" + text(seen), "1Gi");
+database.getSpec().persistentVolumeClaimRetentionPolicy(new V1StatefulSetPersistentVolumeClaimRetentionPolicy().whenDeleted("Delete"));
+return blank().generate(credentials(seen, text(seen))).apply(database);
+});
         shop().declare("a", "old");
 
         shop().declare("a", "new");
@@ -238,16 +188,12 @@ interface RecoveryCases {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aCleanupRightAfterARestoreSeesTheRetainedSecret(boolean deletes) {
-        shop().select(Defaults.V0_2); // these rules find the Secret in the plan without the deletion
-        Reconciler<Spec, Status> reconciler = seen -> seen.deleting()
-                ? seen.owned(V1Secret.class, "a-login")
-                        .filter(any -> deletes)
-                        .map(blank()::delete)
-                        .orElse(blank())
-                        .release(FINALIZER)
-                : blank().finalizer(FINALIZER)
-                        .generate(credentials(seen, "login").retained());
-        shop().start(ownerWith(reconciler).finalizer(FINALIZER));
+        Reconciler<Spec, Status> generate = seen -> blank().generate(credentials(seen, "login").retained());
+var controller = ownerWith(generate).cleanup(FINALIZER, seen -> {
+var plan = generate.reconcile(seen);
+return seen.owned(V1Secret.class, "a-login").filter(any -> deletes).map(plan::delete).orElse(plan);
+});
+        shop().start(controller);
         shop().declare("a", "");
         shop().stop();
         var secret = shop().get(SECRETS, "a-login");
@@ -259,7 +205,7 @@ interface RecoveryCases {
         shop().restore(APPS, resource, shop().namespace, true);
         remove(APPS, "a");
 
-        shop().start(ownerWith(reconciler).finalizer(FINALIZER));
+        shop().start(controller);
 
         awaitGone(APPS, "a");
         assertThat(shop().get(SECRETS, "a-login").get("data")).isEqualTo(deletes ? null : secret.get("data"));
@@ -267,11 +213,8 @@ interface RecoveryCases {
 
     @Test
     default void anActionThatIsRememberedAfterAChildDoesNotStopPruning() {
-        shop().select(Defaults.V0_2);
         startWith(seen -> blank().apply(settings(seen, text(seen)))
-                .when(
-                        seen.remembered("done").isEmpty(),
-                        blank().run(new CleanupCases.Notify())
+                .and(seen.remembered("done").isPresent() ? blank() : blank().run(new CleanupCases.Notify())
                                 .apply(settings(seen, "data"))
                                 .remember("done", "yes"))
                 .prune());
@@ -280,24 +223,22 @@ interface RecoveryCases {
         awaitGone(MAPS, "a-old");
     }
 
-    private void startWithInferredCleanup(Function<Observed<Spec, Status>, Plan<Status>> cleanup) {
-        shop().select(Defaults.V0_2);
-        shop().start(ownerWith(seen -> blank().apply(settings(seen, "data").putDataItem(text(seen), "1"))
-                        .and(seen.deleting() ? cleanup.apply(seen).release(FINALIZER) : blank().finalizer(FINALIZER)))
-                .finalizer(FINALIZER));
-        shop().declare("a", "valid");
-    }
+    private void startWithCleanup(Plan<Status> cleanup) {
+Reconciler<Spec, Status> apply = seen -> blank().apply(settings(seen, "data").putDataItem(text(seen), "1"));
+shop().start(ownerWith(apply).cleanup(FINALIZER, seen -> apply.reconcile(seen).and(cleanup)));
+shop().declare("a", "valid");
+}
 
     @Test
     default void aCleanupThatWaitsForeverNamesTheWayOut() {
-        startWithInferredCleanup(seen -> blank().when(false, blank().run(new CleanupCases.Notify())));
+        startWithCleanup(blank().waitUntil(false, "it is time").run(new CleanupCases.Notify()));
         remove(APPS, "a");
-        awaitMessage("remove the finalizer by hand");
+        awaitMessage("remove the finalizer " + FINALIZER);
     }
 
     @Test
     default void anInvalidUpdateCanBeCorrectedDuringTheDeletion() {
-        startWithInferredCleanup(seen -> blank());
+        startWithCleanup(blank());
         shop().declare("a", "not valid");
         remove(APPS, "a");
         awaitMessage("correct the spec");

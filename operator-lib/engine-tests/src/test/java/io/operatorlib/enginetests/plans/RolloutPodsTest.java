@@ -13,7 +13,6 @@ import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
@@ -22,7 +21,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -56,7 +54,6 @@ class RolloutPodsTest {
 
     private final Sim sim = Sim.seeded(1);
     private SimCluster cluster;
-    private Defaults rules = LatestRules.DEFAULTS;
 
     @TempDir
     Path folder;
@@ -71,7 +68,7 @@ class RolloutPodsTest {
     /** @param allowed whether the generated roles keep their rules for pods and claims */
     private void start(boolean allowed, Reconciler<Spec, Status> reconciler) throws IOException {
         var operator = Operator.named("apps")
-                .defaults(rules)
+                
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1StatefulSet.class)
@@ -229,16 +226,15 @@ class RolloutPodsTest {
         assertThat(said("Ready")).startsWith("True");
     }
 
-    /** With {@code V0_4}, the label of the completed revision is a later write of the workload, which begins a second period. */
-    @ParameterizedTest
-    @CsvSource({"V0_3, 45", "V0_4, 105"})
-    void podsThatCannotBeReadGetTheirGracePeriod(Defaults selected, int seconds) throws IOException {
-        rules = selected;
+    /** The label of the completed revision is a later write of the workload, which begins a second period. */
+    @Test
+    void podsThatCannotBeReadGetTheirGracePeriod() throws IOException {
+        
         start(false, RolloutPodsTest::web);
         submit("off");
         sim.pass(Duration.ofSeconds(29));
         assertThat(said("Ready")).startsWith("False");
-        sim.pass(Duration.ofSeconds(seconds));
+        sim.pass(Duration.ofSeconds(105));
         assertThat(said("Ready")).startsWith("True").contains("may not list pods");
     }
 

@@ -20,7 +20,6 @@ import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Rollout;
 import io.operatorlib.Step;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.engine.markers.RolloutSteps;
@@ -38,7 +37,7 @@ class RolloutTest {
     private final Observed<Spec, Status> empty = app().build();
 
     private static Observed.Builder<Spec, Status> app() {
-        return Observed.of(APP, "default", "a", new Spec("")).defaults(LatestRules.DEFAULTS);
+        return Observed.of(APP, "default", "a", new Spec(""));
     }
 
     private static List<Step> stepsOf(Rollout rollout) {

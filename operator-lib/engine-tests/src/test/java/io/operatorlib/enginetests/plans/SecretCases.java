@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.plans;
 
+import java.util.HashSet;
 import static io.operatorlib.enginetests.plans.ChildCases.CLAIMS;
 import static io.operatorlib.enginetests.plans.ChildCases.SECRETS;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
@@ -17,7 +18,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -33,11 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Generated Secrets beside other steps, other owners and earlier volumes. */
-@SuppressWarnings("deprecation") // some cases are about the rules of 0.2
 interface SecretCases {
     Workshop shop();
 
@@ -135,22 +132,10 @@ interface SecretCases {
     }
 
     @Test
-    default void secretGetsNewEntriesOfItsTemplateAndKeepsExistingOnes() {
-        shop().select(Defaults.V0_2);
-        operate(seen -> report(seen).generate(varying(seen)));
-        shop().declare("a", "x");
-        shop().declare("a", "y");
-        assertThat(Json.object(stored(), "metadata", "labels").keySet()).containsOnly("app", "x", "y");
-        assertThat(Json.object(stored(), "data").keySet()).containsOnly("password", "user", "x", "y");
-        assertThat(Json.text(stored(), "data", "user")).isEqualTo("eA==");
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"V0_2", "V0_4"})
-    default void secretThatIsSyncedFollowsItsTemplate(Defaults rules) {
-        shop().select(rules);
+    default void secretFollowsItsTemplate() {
+        
         operate(seen ->
-                report(seen).generate(rules == Defaults.V0_2 ? varying(seen).synced() : varying(seen)));
+                report(seen).generate( varying(seen)));
         shop().declare("a", "x");
         String first = storedPassword();
         shop().patch(SECRETS, "a-login", "{'metadata':{'labels':{'mine':'1'}}}");
@@ -221,18 +206,13 @@ interface SecretCases {
     }
 
     @Test
-    default void secretRotationWaitsForAFinalizer() {
-        shop().select(Defaults.V0_2);
-        operate(seen -> seen.owned(V1Secret.class, "a-login")
-                .filter(any -> !seen.remembered("round").orElse(text(seen)).equals(text(seen)))
-                .map(report(seen)::delete)
-                .orElse(report(seen))
-                .generate(password(seen))
-                .remember("round", text(seen)));
+    default void secretThatAPlanHasDeletedIsGeneratedAgainOnlyAfterItsFinalizer() {
+        operate(seen -> text(seen).equals("retire") ? seen.owned(V1Secret.class, "a-login").map(report(seen)::delete).orElse(report(seen)) : report(seen).generate(password(seen)));
         shop().declare("a", "1");
         String first = storedPassword();
         shop().patch(SECRETS, "a-login", "{'metadata':{'finalizers':['example.com/f']}}");
-        shop().declare("a", "2");
+        shop().declare("a", "retire");
+shop().declare("a", "2");
         awaitOutcome("False SecretTerminating");
         shop().patch(SECRETS, "a-login", "{'metadata':{'finalizers':null}}");
         awaitOutcome("True");
@@ -310,10 +290,9 @@ interface SecretCases {
 
     @Test
     default void secretThatAnEarlierVolumeHoldsBackDoesNotBlockTheDeletion() {
-        shop().select(Defaults.V0_2);
-        shop().start(prepareEarlierClaim(SecretCases::password).finalizer(CleanupCases.FINALIZER));
+        shop().start(prepareEarlierClaim(seen -> password(seen).retained()).cleanup(CleanupCases.FINALIZER, SecretCases::report));
         shop().declare("a", "before");
-        shop().patch(APPS, "a", "{'metadata':{'finalizers':['" + CleanupCases.FINALIZER + "']}}");
+        awaitOutcome("False SecretLost");
         shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
         shop().await("the deletion", () -> shop().get(APPS, "a").isEmpty());
         assertThat(storedPassword()).isEmpty();
@@ -331,25 +310,19 @@ interface SecretCases {
 
     @Test
     default void secretIsRotatedOnceBesideAnUnrelatedFailure() {
-        shop().select(Defaults.V0_2);
         operate(seen -> {
             String round = text(seen).substring(0, 1);
             var other = new V1Secret().metadata(seen.childMeta(text(seen)));
             var plan = report(seen).independently(report(seen).apply(other));
-            return seen.owned(V1Secret.class, "a-login")
-                    .filter(any -> !seen.remembered("round").orElse(round).equals(round))
-                    .map(plan::delete)
-                    .orElse(plan)
-                    .generate(password(seen))
-                    .remember("round", round);
-        });
+            return plan.generate(password(seen).rotatedPer(round));
+});
         shop().declare("a", "1");
         String first = storedPassword();
         shop().declare("a", "2-TYPO");
-        shop().declare("a", "2");
+        String second = storedPassword();
+shop().declare("a", "2");
         awaitOutcome("True");
-        assertThat(storedPassword()).isNotEmpty().isNotEqualTo(first);
-        assertThat(shop().writes("/a-login")).as("deletions").isEqualTo(1);
+        assertThat(storedPassword()).isNotEmpty().isNotEqualTo(first).isEqualTo(second);
     }
 
     @Test
@@ -385,41 +358,21 @@ interface SecretCases {
     }
 
     @Test
-    default void secretIsRotatedOnceWhileALaterPartWaits() {
-        shop().select(Defaults.V0_2);
-        operate(seen -> {
-            String round = text(seen).substring(0, 1);
-            return seen.owned(V1Secret.class, "a-login")
-                    .filter(any -> !seen.remembered("round").orElse(round).equals(round))
-                    .map(report(seen)::delete)
-                    .orElse(report(seen))
-                    .generate(password(seen))
-                    .when(text(seen).equals(round), report(seen).apply(new V1Secret().metadata(seen.childMeta(round))))
-                    .remember("round", round);
-        });
-        for (String text : List.of("1", "2 waits", "2 still waits", "2", "1", "2")) {
-            shop().declare("a", text);
-        }
+default void secretIsRotatedOnceWhileALaterPartWaits() {
+operate(seen -> {
+String round = text(seen).substring(0, 1);
+return report(seen).generate(password(seen).rotatedPer(round)).waitUntil(text(seen).equals(round), "it is time").apply(new V1Secret().metadata(seen.childMeta(round)));
+});
+var passwords = new HashSet<String>();
 
-        awaitOutcome("True");
-        assertThat(shop().writes("/a-login")).as("deletions").isEqualTo(3);
-        assertThat(shop().said("a", "Remembered")).doesNotContain("rotation");
-    }
+for (String text : List.of("1", "2 waits", "2 still waits", "2", "1", "2")) {
+shop().declare("a", text);
+passwords.add(storedPassword());
+}
 
-    @Test
-    default void secretThatExistsHoldsNothingBackWhileItsStepWaits() {
-        shop().select(Defaults.V0_2);
-        operate(seen -> report(seen)
-                .when(text(seen).equals("ready"), report(seen).generate(password(seen)))
-                .remember("text", text(seen)));
-        shop().declare("a", "early");
-        awaitOutcome("False Waiting");
-        shop().declare("a", "ready");
-
-        shop().declare("a", "late");
-
-        awaitOutcome("True");
-    }
+awaitOutcome("True");
+assertThat(passwords).as("the first password, and three rotations").hasSize(4);
+}
 
     @Test
     default void secretOfOneWorkloadStaysAwayFromTheEarlierVolumeOfAnother() {

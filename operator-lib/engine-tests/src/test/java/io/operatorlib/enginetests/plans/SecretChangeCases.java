@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -90,14 +89,8 @@ interface SecretChangeCases {
 
     @Test
     default void aSuppliedSecretIsNotRotated() {
-        shop().select(Defaults.V0_2);
         supplyLogin();
-        manageSecrets(seen -> {
-            boolean due = !seen.remembered("round").orElse(text(seen)).equals(text(seen));
-            return deleteAllBut(seen, due ? "" : "a-login")
-                    .generate(named(seen, "login"))
-                    .remember("round", text(seen));
-        });
+        manageSecrets(seen -> Plan.of(Status.of("")).generate(named(seen, "login").rotatedPer(text(seen))));
 
         for (String round : List.of("1", "2", "3")) {
             shop().declare("a", round);

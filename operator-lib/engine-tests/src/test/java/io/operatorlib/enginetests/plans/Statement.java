@@ -26,7 +26,6 @@ import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
@@ -143,7 +142,7 @@ enum Statement {
             controller = controller.manages(ExternalSystem.of(APP, "example.com/queues", meta -> "east/" + meta.key())
                     .kind(QUEUE, queues));
         }
-        return LatestRules.operator("apps").crd(Crd.hub(APP)).controller(controller.reconcile(this::reconcile));
+        return Operator.named("apps").crd(Crd.hub(APP)).controller(controller.reconcile(this::reconcile));
     }
 
     private Plan<Status> reconcile(Observed<Spec, Status> seen) {

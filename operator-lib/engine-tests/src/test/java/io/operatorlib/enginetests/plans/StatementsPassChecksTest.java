@@ -1,5 +1,19 @@
 package io.operatorlib.enginetests.plans;
 
+import java.nio.charset.StandardCharsets;
+import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.chaos.ChaosScenario;
+import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.enginetests.plans.Workshop.Spec;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.Plan;
+import io.operatorlib.Operator;
+import io.operatorlib.Observed;
+import io.operatorlib.Controller;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.chaos.Chaos;
@@ -35,6 +49,24 @@ class StatementsPassChecksTest {
         return Stream.of(Statement.values())
                 .filter(statement -> statement.name().matches(System.getProperty("operatorlib.statements", ".*")))
                 .map(statement -> DynamicContainer.dynamicContainer(
-                        statement.name(), Stream.of(statement).flatMap(one -> Checks.V0_6.tests(one.scenario()))));
+                        statement.name(), Stream.of(statement).flatMap(one -> Checks.tests(one.scenario()))));
     }
+
+    private static Plan<Status> copyPassword(Observed<Spec, Status> seen) {
+var plan = Plan.of(Status.of("")).generate(RecoveryCases.credentials(seen, "login"));
+return seen.owned(V1Secret.class, "a-login")
+.map(secret -> new String(secret.getData().get("password"), StandardCharsets.UTF_8))
+.map(id -> plan.apply(new V1ConfigMap().metadata(seen.ownedMeta("a")).putDataItem("id", id)))
+.orElse(plan);
+}
+
+@Test
+void aGeneratedValueOutsideItsSecretDoesNotPass() {
+var operator = Operator.named("apps").crd(Crd.hub(Workshop.APP)).controller(Controller.of(Workshop.APP).owns(V1Secret.class).owns(V1ConfigMap.class).reconcile(StatementsPassChecksTest::copyPassword));
+var scenario = ChaosScenario.of("apps", ports -> operator.start(ports.environment()))
+.given(Workshop.APP, "a", new Spec(""))
+.eventually("the copy exists", cluster -> cluster.get(V1ConfigMap.class, "a").isPresent());
+
+assertThatThrownBy(() -> Chaos.of(1).crashPoints(scenario).orThrow()).hasMessageContaining(Invariants.NO_EXPOSED_VALUES);
+}
 }

@@ -25,7 +25,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -199,7 +199,7 @@ interface StatusCases {
     @Test
     default void twoOperatorsOfOneKindKeepEachOthersConditionsAndFailures() {
         shop().start(reporting("Deployed"));
-        shop().start(LatestRules.operator("backups").controller(reporting("Saved")));
+        shop().start(Operator.named("backups").controller(reporting("Saved")));
         neitherHidesTheOther();
     }
 
@@ -245,7 +245,7 @@ interface StatusCases {
     @Test
     default void aStatusWithItsOwnConditionsAndAModelAsSpecHasThemAndReconciled() {
         var budgets = Kind.of("plans.example.com", "v1", "Budget", V1ResourceQuotaSpec.class, Own.class);
-        shop().start(LatestRules.operator("budgets")
+        shop().start(Operator.named("budgets")
                 .crd(Crd.hub(budgets))
                 .controller(Controller.of(budgets)
                         .reconcile(seen -> Plan.of(new Own(List.of(new V1Condition()

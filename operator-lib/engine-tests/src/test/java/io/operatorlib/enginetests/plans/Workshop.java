@@ -11,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -19,7 +18,6 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -82,7 +80,6 @@ public final class Workshop implements AutoCloseable {
     private final Map<String, String> refusals = new ConcurrentHashMap<>();
     private volatile Predicate<ApiRequest> trap = any -> false;
     private volatile UnaryOperator<ApiRequest> mutation = UnaryOperator.identity();
-    private Defaults defaults = LatestRules.DEFAULTS;
 
     private Workshop(@Nullable Sim sim, KubeApi api, Scheduler scheduler, String namespace) {
         this.sim = sim;
@@ -115,14 +112,9 @@ public final class Workshop implements AutoCloseable {
         return Json.parse(text.replace('\'', '"'));
     }
 
-    /** Selects the rules for {@link #start(Controller...)}, in a test whose subject is former rules. */
-    void select(Defaults rules) {
-        defaults = rules;
-    }
-
     /** Starts an operator with these controllers of {@link #APP}. */
     public void start(Controller<?, ?>... controllers) {
-        var operator = Operator.named("apps").defaults(defaults).crd(Crd.hub(APP));
+        var operator = Operator.named("apps").crd(Crd.hub(APP));
         for (Controller<?, ?> controller : controllers) {
             operator = operator.controller(controller);
         }

@@ -61,7 +61,7 @@ final class Cleanups {
                 };
                 site.require(cleaned, "released without its cleanup", name);
                 site.require(
-                        wasOpen || !part.is(Option.WHEN_OPEN) || !now.program.hasDefaults(),
+                        wasOpen || !part.is(Option.WHEN_OPEN) ,
                         "released while its cleanup waits",
                         name);
             }
@@ -78,8 +78,7 @@ final class Cleanups {
                         || now.hasTypo(part.getValue())
                         || site.hasFailedPod(part.getKey()))
                 .map(Map.Entry::getKey);
-        return now.program.hasDefaults()
-                ? waiting.anyMatch(site::hasFinalizer) && site.reconciled().contains("False")
-                : waiting.findAny().isPresent();
+        return  waiting.anyMatch(site::hasFinalizer) && site.reconciled().contains("False")
+                ;
     }
 }

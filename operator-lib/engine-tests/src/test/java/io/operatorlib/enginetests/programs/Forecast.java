@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a plan with {@code Defaults} must achieve without a person's help, by the manual's page on plans. It reads the parts from
+ * What a plan must achieve without a person's help, by the manual's page on plans. It reads the parts from
  * top to bottom, as they will be when every pod that can start has started. A plan that waits anywhere else waits needlessly.
  *
- * <p>A pod that fails after its rollout was complete holds back only {@code applyAndWait}. {@code Defaults.V0_3} breaks that rule.
+ * <p>A pod that fails after its rollout was complete holds back only {@code applyAndWait}. 
  */
 final class Forecast {
     /** What the plan does with the next step. */

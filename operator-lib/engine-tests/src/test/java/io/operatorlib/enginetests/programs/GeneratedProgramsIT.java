@@ -35,7 +35,7 @@ class GeneratedProgramsIT {
         try (var server = new KubeApiServerProcess(Programs.kubernetes())) {
             var trials = new ArrayList<Callable<Optional<String>>>();
             for (long seed : Program.seeds(Integer.getInteger("operatorlib.programs.real", AT_ONCE))) {
-                var situation = new Situation(Program.seeded(seed), "seed" + seed);
+                var situation = new Situation(Program.seeded(seed), "seed" + seed, /* simulated= */ false);
                 install(server.api(), situation);
                 trials.add(() -> Trial.run(server.api(), situation)
                         .map(found -> Trial.explain(seed, situation.program, found) + REPLAY + seed));

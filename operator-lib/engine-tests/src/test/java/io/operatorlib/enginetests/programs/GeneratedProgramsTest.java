@@ -34,8 +34,8 @@ class GeneratedProgramsTest {
     @LargeOnly
     @Test
     @Sampled
-    void withTheDefaultsProgramsAlsoSurviveExportsAndEarlyDeletionsAndNeverWaitNeedlessly() {
-        simulateAll(Samples.size("operatorlib.programs", 5, 12), Program::seededWithDefaults);
+    void programsAlsoSurviveExportsAndEarlyDeletionsAndNeverWaitNeedlessly() {
+        simulateAll(Samples.size("operatorlib.programs", 5, 12), Program::seededWithEpisodes);
     }
 
     @LargeOnly
@@ -98,7 +98,7 @@ class GeneratedProgramsTest {
     @LargeOnly
     @Test
     void aRefusedChildThatNoWatchShowsIsNotTrackedAndForgottenWithoutEnd() {
-        var program = Program.of(Trait.V0_3, Trait.PRUNES, Trait.CLUSTER_SCOPED, Trait.REMOTE_UNWATCHED)
+        var program = Program.of( Trait.PRUNES, Trait.CLUSTER_SCOPED, Trait.REMOTE_UNWATCHED)
                 .part(Feature.REMOTE, Option.REFUSABLE)
                 .part(Feature.MAP, Option.SECOND_CONTROLLER)
                 .then(Move.REFUSE, Move.DELETE, Move.CREATE);
@@ -108,17 +108,15 @@ class GeneratedProgramsTest {
 
     @LargeOnly
     @Test
-    void anExportSkipsItsJobOnlyWithoutTheDefaults() {
-        assertOnlyFormerRulesBreak(
-                "reported as done, and is not (FILLED)",
+    void anExportDoesNotSkipItsJob() {
+        assertHolds(
                 Program.of().part(Feature.FILLED).then(Move.EXPORT_TO_EMPTY_CLUSTER));
     }
 
     @LargeOnly
     @Test
-    void aPartThatIsTurnedOffAndOnSkipsItsJobOnlyWithoutTheDefaults() {
-        assertOnlyFormerRulesBreak(
-                "reported as done, and is not (FILLED)",
+    void aPartThatIsTurnedOffAndOnDoesNotSkipItsJob() {
+        assertHolds(
                 Program.of(Trait.PRUNES)
                         .part(Feature.FILLED, Option.OPTIONAL)
                         .then(Move.TOGGLE_EXTRAS, Move.TOGGLE_EXTRAS));
@@ -126,30 +124,29 @@ class GeneratedProgramsTest {
 
     @LargeOnly
     @Test
-    void aClaimIsPrunedBeforeItsCopyOnlyWithoutTheDefaults() {
-        assertOnlyFormerRulesBreak(
-                "the last claim with data is lost (COPIED)",
+    void aClaimIsNotPrunedBeforeItsCopy() {
+        assertHolds(
                 Program.of(Trait.PRUNES).part(Feature.COPIED).then(Move.TOGGLE_TYPO, Move.NEXT_VERSION));
     }
 
     @LargeOnly
     @Test
-    void aResumeOrAReinstallationRepeatsAnImportOnlyWithTheEarlierDefaults() {
-        assertOnlyEarlierDefaultsBreak(
+    void aResumeOrAReinstallationRepeatsAnImportOnlyWithoutAMarkOnTheClaim() {
+        assertOnlyRecordsOnTheResourceBreak(
                 "an import over existing data (LOADED)",
                 Program.of(Trait.PRUNES)
                         .part(Feature.LOADED, Option.OPTIONAL)
                         .then(Move.TOGGLE_EXTRAS, Move.TOGGLE_EXTRAS));
-        assertOnlyEarlierDefaultsBreak(
+        assertOnlyRecordsOnTheResourceBreak(
                 "an import over existing data (INITIALIZED)",
                 Program.of().part(Feature.INITIALIZED).then(Move.REINSTALL));
     }
 
     @LargeOnly
     @Test
-    void anEmptyVolumeIsReadyOnlyWithTheEarlierDefaults() {
+    void anEmptyVolumeIsReadyOnlyWithoutAMarkOnTheClaim() {
         for (Feature feature : List.of(Feature.LOADED, Feature.INITIALIZED)) {
-            assertOnlyEarlierDefaultsBreak(
+            assertOnlyRecordsOnTheResourceBreak(
                     "ready on an empty volume (" + feature + ")",
                     Program.of().part(feature).then(Move.LOSE_VOLUMES));
         }
@@ -157,54 +154,47 @@ class GeneratedProgramsTest {
 
     @LargeOnly
     @Test
-    void aFailedPodKeepsAChildOnlyWithTheEarlierDefaults() {
-        assertOnlyEarlierDefaultsBreak(
-                "a failed pod keeps a child that is turned off",
+    void aFailedPodKeepsNoChildThatIsTurnedOff() {
+        assertHolds(
                 Program.of(Trait.PRUNES)
                         .part(Feature.SERVER)
                         .part(Feature.MAP, Option.OPTIONAL)
                         .then(Move.FAIL_PODS, Move.TOGGLE_EXTRAS));
     }
 
-    private static void assertOnlyEarlierDefaultsBreak(String rule, Program program) {
-        assertThat(Trial.simulate(program.with(Trait.V0_3)).map(found -> found.rule))
+    private static void assertOnlyRecordsOnTheResourceBreak(String rule, Program program) {
+        assertThat(Trial.simulate(program).map(found -> found.rule))
                 .contains(rule);
-        assertThat(Trial.simulate(program.with(Trait.V0_4))).isEmpty();
-    }
-
-    private static void assertOnlyFormerRulesBreak(String rule, Program program) {
-        assertThat(Trial.simulate(program).map(found -> found.rule)).contains(rule);
-        assertThat(Trial.simulate(program.with(Trait.V0_3))).isEmpty();
+        assertThat(Trial.simulate(program.with(Trait.MARKS_CLAIMS))).isEmpty();
     }
 
     @LargeOnly
     @Test
-    void aCopyUnderAnotherNameHasItsOwnAccountWithEitherRules() {
-        assertBothRulesHold(Program.of().part(Feature.ACCOUNT).then(Move.EXPORT_AS_COPY, Move.DELETE_COPY));
+    void aCopyUnderAnotherNameHasItsOwnAccount() {
+        assertHolds(Program.of().part(Feature.ACCOUNT).then(Move.EXPORT_AS_COPY, Move.DELETE_COPY));
     }
 
     @LargeOnly
     @Test
-    void aDeletionBeforeReadinessWaitsForTheLastBackupWithEitherRules() {
-        assertBothRulesHold(
-                Program.of(Trait.EXPLICIT_REMOVAL).part(Feature.ACCOUNT).then(Move.TOGGLE_TYPO, Move.DELETE));
+    void aDeletionBeforeReadinessWaitsForTheLastBackup() {
+        assertHolds(
+                Program.of().part(Feature.ACCOUNT).then(Move.TOGGLE_TYPO, Move.DELETE));
     }
 
     @LargeOnly
     @Test
     void aCleanupUsesARestoredServerThatNoPlanHasAdopted() {
         assertThat(Trial.simulate(
-                        Program.of(Trait.V0_3).part(Feature.ACCOUNT).then(Move.STOP, Move.RESTORE, Move.DELETE)))
+                        Program.of().part(Feature.ACCOUNT).then(Move.STOP, Move.RESTORE, Move.DELETE)))
                 .isEmpty();
     }
 
-    private static void assertBothRulesHold(Program program) {
-        assertThat(Trial.simulate(program)).isEmpty();
-        assertThat(Trial.simulate(program.with(Trait.V0_3))).isEmpty();
-    }
+    private static void assertHolds(Program program) {
+assertThat(Trial.simulate(program)).isEmpty();
+}
 
     @Test
-    void anUnnamedControllerPrunesNothingWhoseReplacementWaitsInAnother() {
+    void aControllerPrunesNothingWhoseReplacementWaitsInAnother() {
         assertThat(Trial.simulate(Program.of(Trait.PRUNES)
                         .part(Feature.CLAIM, Option.WHEN_OPEN)
                         .part(Feature.ROUTED, Option.SECOND_CONTROLLER)

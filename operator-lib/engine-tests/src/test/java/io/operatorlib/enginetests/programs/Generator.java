@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 /** Draws a program and its history from a seed. */
 final class Generator {
-    /** The rules of 0.2 are frozen, and lose data with some of the later features and moves. */
-    private static final List<Feature> FORMER_FEATURES = List.copyOf(EnumSet.range(Feature.MAP, Feature.LAST_BACKUP));
+    
+    private static final List<Feature> BASIC_FEATURES = List.copyOf(EnumSet.range(Feature.MAP, Feature.LAST_BACKUP));
 
-    private static final List<Move> FORMER_MOVES = List.copyOf(EnumSet.range(Move.NEXT_VERSION, Move.ADD_CONTROLLER));
+    private static final List<Move> BASIC_MOVES = List.copyOf(EnumSet.range(Move.NEXT_VERSION, Move.ADD_CONTROLLER));
 
     private static final List<Move> EDITS = List.of(Move.NEXT_VERSION, Move.TOGGLE_EXTRAS, Move.TOGGLE_OPEN);
     private static final List<Move> FAULTS = List.of(Move.REFUSE, Move.REFUSE_METADATA, Move.FORBID);
@@ -30,19 +30,19 @@ final class Generator {
         this.random = new SplittableRandom(seed);
     }
 
-    Program drawForFormerRules() {
-        var program = new Program(drawTraits(), drawParts(FORMER_FEATURES), List.of());
+    Program drawBasic() {
+        var program = new Program(drawTraits(), drawParts(BASIC_FEATURES), List.of());
         for (int left = random.nextInt(4, 10); left > 0; left--) {
             program = addMove(program);
         }
         return program;
     }
 
-    Program drawWithDefaults() {
+    Program drawWithEpisodes() {
         var features = new ArrayList<>(EnumSet.range(Feature.MAP, Feature.ACCOUNT));
         // most rules are about steps that wait or have a record, so those count twice
         features.addAll(List.of(Feature.SERVER, Feature.BACKUP, Feature.FILLED, Feature.COPIED));
-        var program = new Program(drawTraits(), drawParts(features), List.of()).with(Trait.V0_3);
+        var program = new Program(drawTraits(), drawParts(features), List.of());
         program = random.nextInt(10) < 3 ? program.with(Trait.TOGETHER) : program;
         for (int left = random.nextInt(3, 6); left > 0; left--) {
             program = addEpisode(program);
@@ -55,7 +55,7 @@ final class Generator {
         // about half of the parts write to a volume or have a pod that can fail
         features.addAll(List.of(Feature.SERVER, Feature.SERVER, Feature.FILLED, Feature.COPIED));
         features.addAll(List.of(Feature.LOADED, Feature.LOADED, Feature.LOADED, Feature.INITIALIZED));
-        var program = new Program(drawTraits(), drawParts(features), List.of()).with(Trait.V0_4);
+        var program = new Program(drawTraits(), drawParts(features), List.of()).with(Trait.MARKS_CLAIMS);
         // a ClaimMark names a claim in the namespace of its resource
         program = program.tracksContents() ? program.without(Trait.CLUSTER_SCOPED) : program;
         program = random.nextInt(10) < 3 ? program.with(Trait.TOGETHER) : program;
@@ -66,7 +66,7 @@ final class Generator {
     }
 
     private List<Trait> drawTraits() {
-        return EnumSet.range(Trait.PRUNES, Trait.EXPLICIT_REMOVAL).stream()
+        return EnumSet.range(Trait.PRUNES, Trait.NAMED_LATER).stream()
                 .filter(trait -> random.nextInt(10)
                         < switch (trait) {
                             case PRUNES -> 9;
@@ -89,7 +89,7 @@ final class Generator {
     }
 
     private Program addMove(Program program) {
-        Move move = pick(FORMER_MOVES);
+        Move move = pick(BASIC_MOVES);
         Move edit = pick(EDITS);
         // few moves matter without an edit, and none without a resource
         Program longer = switch (random.nextInt(6)) {

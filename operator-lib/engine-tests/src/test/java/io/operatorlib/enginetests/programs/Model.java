@@ -1,11 +1,9 @@
 package io.operatorlib.enginetests.programs;
 
 import io.operatorlib.enginetests.programs.Program.Feature;
-import io.operatorlib.enginetests.programs.Program.Option;
 import io.operatorlib.enginetests.programs.Program.Part;
 import io.operatorlib.enginetests.programs.Program.Trait;
 import io.operatorlib.enginetests.programs.Situation.Run;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +18,7 @@ import java.util.stream.Stream;
  *
  * <p><b>Flow.</b> {@link #check} holds at all times. After each move, {@link #pending} must become empty. Then {@link
  * #confirm} notes what must not be lost or repeated from then on. {@link Cleanups}, {@link Volumes} and {@link Rotations} have the
- * rules for their subjects. With {@code Defaults}, {@link StepOrder} finds a step that runs too early, and {@link Forecast} a step
+ * rules for their subjects. {@link StepOrder} finds a step that runs too early, and {@link Forecast} a step
  * that waits needlessly.
  */
 final class Model {
@@ -126,7 +124,7 @@ final class Model {
                     "a wanted child is lost",
                     name);
             checkData(name, part, alive);
-            if (now.program.hasDefaults() && plural(part).equals("jobs") && site.mayBePruned(part)) {
+            if (plural(part).equals("jobs") && site.mayBePruned(part)) {
                 done.remove(name);
             }
             Once once = done.computeIfPresent(
@@ -138,8 +136,8 @@ final class Model {
                     name);
         });
         cleanups.check();
-        if (now.program.hasDefaults()) {
-            order.check();
+        if (now.simulated) {
+order.check();
         }
         if (!mayAsk && !site.choices().isEmpty()) {
             throw site.violation("a needless question");
@@ -242,69 +240,13 @@ final class Model {
                     ? Optional.empty()
                     : Optional.of(site.violation("a deletion hangs"));
         }
-        if (now.program.hasDefaults()) {
-            return new Forecast(now, this).findDifference().map(site::violation);
-        }
-        if (stopped && (faults || parts.keySet().stream().anyMatch(this::needsUser))) {
-            return Optional.empty();
-        }
-        return (site.succeeds() ? difference() : Optional.of("no progress")).map(site::violation);
-    }
-
-    /** The only reasons, besides injected faults, for which a resource may stay at {@code Reconciled=False}. */
-    private boolean needsUser(String name) {
-        Part part = parts.get(name);
-        // without names, a child may be that of any controller
-        List<Integer> authors = now.program.is(Trait.NAMED) ? List.of(part.controller()) : now.controllers();
-        if (isLeftOver(name, part)
-                && authors.stream().anyMatch(number -> !waiting(number).isEmpty())) {
-            return true; // what waits may be its replacement
-        }
-        if (part.feature() == Feature.BACKUP
-                && !now.wants(part)
-                && runs(name, part) > 0
-                && !waiting(part.controller()).isEmpty()) {
-            return true; // what waits may need the value that is to be forgotten
-        }
-        return now.wants(part)
-                && switch (part.feature()) {
-                    case DATABASE -> lacksPassword(name);
-
-                    case BINDING -> site.existsElsewhere(name);
-                    case CREATED -> isOrphan(name);
-                    default -> false;
-                };
+        return new Forecast(now, this).findDifference().map(site::violation);
     }
 
     /** {@code create} is for an object that must not exist yet, so it adopts none that a restore has left without an owner. */
     boolean isOrphan(String name) {
         return site.find(name, "configmaps")
                 .anyMatch(map -> map.at("metadata.ownerReferences.uid").isEmpty());
-    }
-
-    /** The wanted parts of a controller that cannot be done with the present spec. */
-    private List<String> waiting(int controller) {
-        var names = new ArrayList<String>();
-        parts.forEach((name, part) -> {
-            boolean waits = now.isClosed(part) || now.hasTypo(part) || (part.is(Option.WHEN_READY) && !names.isEmpty());
-            if (waits && now.wants(part) && part.controller() == controller) {
-                names.add(name);
-            }
-        });
-        return names;
-    }
-
-    private Optional<String> difference() {
-        for (String name : parts.keySet()) {
-            Part part = parts.get(name);
-            if (isMissing(name, part) && !waiting(part.controller()).contains(name)) {
-                return Optional.of("Reconciled=True, and a part is missing (" + part.feature() + ")");
-            }
-            if (isLeftOver(name, part)) {
-                return Optional.of("Reconciled=True, and a child is left over (" + part.feature() + ")");
-            }
-        }
-        return Optional.empty();
     }
 
     /** Tells whether the plan has a part whose result the cluster or the status lacks. */

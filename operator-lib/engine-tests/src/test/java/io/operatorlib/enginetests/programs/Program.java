@@ -17,21 +17,16 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         CLUSTER_SCOPED,
         REMOTE_UNWATCHED,
         RETAINED_SECRETS,
-        SYNCED_SECRETS,
         /** The controllers have names. */
         NAMED,
         /** They get names with the second release. */
         NAMED_LATER,
-        /** Only a step releases a finalizer. */
-        EXPLICIT_REMOVAL,
         /** Successive applies are sent at the same time. */
         TOGETHER,
         /** Each event causes a reconcile, and each apply a comparison. */
         NO_SHORTCUTS,
-        /** The operator selects {@code Defaults.V0_3}, and states its cleanups, its waiting and its records. */
-        V0_3,
-        /** The same with {@code Defaults.V0_4}. Work on a volume has its record on the claim. */
-        V0_4
+        /** Work on a volume has its record on the claim, and not on the resource. */
+MARKS_CLAIMS
     }
 
     /** What a part of a reconciler does. */
@@ -107,7 +102,7 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         INDEPENDENTLY,
         /** Waits until the spec has {@code open}, also with its cleanup. */
         WHEN_OPEN,
-        /** Waits for the earlier parts of its controller: by {@code when}, or because they use {@code applyAndWait}. */
+        /** Waits for the earlier parts of its controller: they use {@code applyAndWait}. */
         WHEN_READY,
         SECOND_CONTROLLER,
         /** Its writes and actions fail after {@link Move#REFUSE}. */
@@ -198,12 +193,8 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         return traits.contains(trait);
     }
 
-    boolean hasDefaults() {
-        return is(Trait.V0_3) || is(Trait.V0_4);
-    }
-
     boolean marksClaimOf(Feature feature) {
-        return is(Trait.V0_4) && feature.writesVolume();
+        return is(Trait.MARKS_CLAIMS) && feature.writesVolume();
     }
 
     /** Tells whether {@link Contents} judges the volumes of a feature. */
@@ -223,17 +214,17 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
                 : Samples.seeds(1, count).boxed().toList();
     }
 
-    /** A program for the rules of 0.2. The comparison with a release calls this method by its name. */
+    /** A program with the basic features and moves, which also run on a real API server. */
     static Program seeded(long seed) {
-        return new Generator(seed).drawForFormerRules();
+        return new Generator(seed).drawBasic();
     }
 
-    /** A program with {@link Trait#V0_3}, which adds exports, typos and early deletions. The comparison calls this method too. */
-    static Program seededWithDefaults(long seed) {
-        return new Generator(seed).drawWithDefaults();
+    /** A program that also meets exports, typos and early deletions. */
+    static Program seededWithEpisodes(long seed) {
+        return new Generator(seed).drawWithEpisodes();
     }
 
-    /** A program with {@link Trait#V0_4}, which may have every feature and every move. */
+    /** A program with {@link Trait#MARKS_CLAIMS}, which may have every feature and every move. */
     static Program seededWithVolumes(long seed) {
         return new Generator(seed).drawWithVolumes();
     }
@@ -246,9 +237,9 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         return is(Trait.PRUNES) && has(Feature.FILLED, Feature.COPIED);
     }
 
-    /** {@code Defaults.V0_3} demands that the password of a database lives as long as its claim. */
+    /** The library demands that the password of a database lives as long as its claim. */
     boolean retainsSecretOf(Feature feature) {
-        return is(Trait.RETAINED_SECRETS) || (hasDefaults() && feature == Feature.DATABASE);
+        return is(Trait.RETAINED_SECRETS) || feature == Feature.DATABASE;
     }
 
     Program with(Trait more) {
@@ -268,9 +259,9 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         var all = new ArrayList<Program>();
         lessOne(parts).forEach(fewer -> all.add(new Program(traits, fewer, history)));
         lessOne(history).forEach(fewer -> all.add(new Program(traits, parts, fewer)));
-        // under other rules, the same failure would have another cause
+        // with the other kind of records, the same failure would have another cause
         traits.stream()
-                .filter(trait -> trait != Trait.V0_3 && trait != Trait.V0_4)
+                .filter(trait ->  trait != Trait.MARKS_CLAIMS)
                 .forEach(trait -> all.add(without(trait)));
         for (int i = 0; i < parts.size(); i++) {
             for (List<Option> fewer : lessOne(parts.get(i).options())) {

@@ -11,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -38,7 +37,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One release of the operator that a program describes, written in the way that first comes to mind. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class ProgramOperator {
     record Status(@Nullable String unused) {}
 
@@ -74,9 +72,7 @@ final class ProgramOperator {
         if (program.has(Feature.REMOTE) && !program.is(Trait.REMOTE_UNWATCHED)) {
             watched.add("remote");
         }
-        var operator = Operator.named("apps").defaults(Defaults.V0_2).crd(Crd.hub(kind));
-        operator = program.is(Trait.V0_3) ? operator.defaults(Defaults.V0_3) : operator;
-        operator = program.is(Trait.V0_4) ? operator.defaults(Defaults.V0_4) : operator;
+        var operator = Operator.named("apps").crd(Crd.hub(kind));
         for (int number : now.controllers()) {
             operator = operator.controller(controller(number));
         }
@@ -88,9 +84,7 @@ final class ProgramOperator {
         return operator.namespaces(watched.stream().map(now::namespace).toList())
                 .skipForbiddenNamespaces()
                 .options(
-                        program.is(Trait.EXPLICIT_REMOVAL) && !program.hasDefaults()
-                                ? options.explicitRemoval()
-                                : options);
+                        options);
     }
 
     private Controller<Spec, Status> controller(int number) {
@@ -146,20 +140,17 @@ final class ProgramOperator {
                             .collect(Collectors.toSet()));
         }
         for (var part : parts.entrySet()) {
-            if (!program.hasDefaults()) {
-                made = made.finalizer("example.com/" + part.getKey());
-            } else if (part.getValue().feature().hasCleanup()) {
+            if (part.getValue().feature().hasCleanup()) {
                 made = declareCleanup(made, part.getKey(), part.getValue());
             }
         }
         Reconciler<Spec, Status> reconciler =
-                seen -> (program.hasDefaults() ? reconcileAsStated(seen, parts) : reconcile(seen, parts))
-                        .condition(Condition.of("Controller" + number, true, "Started", "start " + start));
+                seen -> reconcile(seen, parts).condition(Condition.of("Controller" + number, true, "Started", "start " + start));
         return now.named() ? made.reconcile("controller-" + number, reconciler) : made.reconcile(reconciler);
     }
 
     private boolean referencesClaims() {
-        return program.is(Trait.V0_4) && program.has(Feature.LOADED, Feature.INITIALIZED);
+        return program.is(Trait.MARKS_CLAIMS) && program.has(Feature.LOADED, Feature.INITIALIZED);
     }
 
     private ResourceKey key(String site) {
@@ -170,26 +161,8 @@ final class ProgramOperator {
         return seen.meta().labels().get("site");
     }
 
+    
     private Plan<Status> reconcile(Observed<Spec, Status> seen, Map<String, Part> parts) {
-        Plan<Status> plan = Plan.of(new Status(null));
-        boolean ready = true;
-        for (var entry : parts.entrySet()) {
-            Part part = entry.getValue();
-            Steps steps = steps(seen, entry.getKey(), part);
-            if (!seen.deleting() && part.is(Option.OPTIONAL) && !seen.spec().extras()) {
-                plan = plan.and(steps.turnOff());
-                continue;
-            }
-            Plan<Status> own = seen.deleting() ? steps.cleanUpAndRelease() : steps.turnOnWithFinalizer();
-            boolean runs = (seen.spec().open() || !part.is(Option.WHEN_OPEN)) && (ready || !part.is(Option.WHEN_READY));
-            plan = part.is(Option.INDEPENDENTLY) ? plan.independently(EMPTY.when(runs, own)) : plan.when(runs, own);
-            ready &= runs && steps.isComplete();
-        }
-        return finish(plan);
-    }
-
-    /** The same reconciler in the form of {@link Defaults#V0_3}. */
-    private Plan<Status> reconcileAsStated(Observed<Spec, Status> seen, Map<String, Part> parts) {
         Plan<Status> plan = Plan.of(new Status(null));
         for (var entry : parts.entrySet()) {
             Part part = entry.getValue();

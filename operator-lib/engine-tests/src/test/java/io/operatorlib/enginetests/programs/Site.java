@@ -19,7 +19,7 @@ final class Site {
 
     String name;
     private final Situation now;
-    private List<Item> cluster = List.of();
+    
     private List<Item> own = List.of();
     /** Whether a plan without the optional parts may still be running. */
     private boolean turnedOff;
@@ -43,7 +43,7 @@ final class Site {
     }
 
     void update(List<Item> objects) {
-        cluster = objects;
+        
         own = objects.stream().filter(item -> item.site().equals(name)).toList();
         turnedOff = !now.spec.extras() || (turnedOff && !allControllersReport());
     }
@@ -122,11 +122,6 @@ final class Site {
         return find(part, "pods").anyMatch(Readiness::fails);
     }
 
-    boolean existsElsewhere(String part) {
-        return cluster.stream()
-                .anyMatch(item -> item.part().equals(part) && !item.site().equals(name));
-    }
-
     boolean mayBePruned(Part part) {
         return turnedOff && part.is(Option.OPTIONAL) && now.program.is(Trait.PRUNES);
     }
@@ -154,7 +149,7 @@ final class Site {
     List<String> choices() {
         String suffix = "=" + uid();
         return Stream.of(messages().split(" ", -1))
-                .filter(word -> word.contains(suffix) && isAlive() && now.program.hasDefaults())
+                .filter(word -> word.contains(suffix) && isAlive() )
                 .map(word -> word.substring(0, word.indexOf(suffix)))
                 .distinct()
                 .toList();

@@ -28,6 +28,8 @@ final class Situation {
     final Program program;
     /** Begins the names of the namespaces and of the API group, so that runs can share a cluster. */
     final String id;
+/** Whether nothing changes while the objects are listed. */
+final boolean simulated;
 
     final List<Run> runs = new CopyOnWriteArrayList<>();
     final Contents contents = new Contents(this);
@@ -40,7 +42,8 @@ final class Situation {
     volatile boolean refusingMetadata;
     volatile boolean forbidding;
 
-    Situation(Program program, String id) {
+    Situation(Program program, String id, boolean simulated) {
+this.simulated = simulated;
         this.program = program;
         this.id = id;
         this.secondController = !program.history().contains(Move.ADD_CONTROLLER);
@@ -70,8 +73,7 @@ final class Situation {
     }
 
     boolean named() {
-        boolean demanded = program.hasDefaults() && controllers().size() > 1;
-        return demanded || program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1);
+        return controllers().size() > 1 || program.is(Trait.NAMED) || (program.is(Trait.NAMED_LATER) && release > 1);
     }
 
     Map<String, Part> partsOf(int controller) {
@@ -97,8 +99,7 @@ final class Situation {
 
     /** Tells whether the rollout of a part is one of {@code applyAndWait}. */
     boolean isAwaited(String name, Part part) {
-        return program.hasDefaults()
-                && partsOf(part.controller()).entrySet().stream()
+        return  partsOf(part.controller()).entrySet().stream()
                         .dropWhile(other -> !other.getKey().equals(name))
                         .skip(1)
                         .anyMatch(later -> later.getValue().is(Option.WHEN_READY));

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a plan with {@code Defaults.V0_3} or later must not do yet, by the manual's page on plans.
+ * What a plan must not do yet, by the manual's page on plans.
  *
  * <p><b>Flow.</b> Each look notes which parts the plan may reach with the present version, and which children it may prune. The pods
  * decide that, and not the operator's reports. A result that no look has allowed is a violation.

@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The steps of one part. A part that takes time reports what it has finished in a condition with its name. */
-@SuppressWarnings("deprecation") // plans with the rules of 0.2
 final class Steps {
     private static final Plan<Status> EMPTY = Plan.withoutStatus();
 
@@ -47,7 +46,6 @@ final class Steps {
     private final String name;
     private final Feature feature;
     private final String version;
-    private final String finalizer;
     private boolean complete = true;
 
     Steps(Situation now, int release, int start, Observed<Spec, Status> seen, String name, Part part) {
@@ -61,16 +59,7 @@ final class Steps {
         this.name = name;
         this.feature = part.feature();
         this.version = String.valueOf(seen.spec().version());
-        this.finalizer = "example.com/" + name;
-    }
-
-    boolean isComplete() {
-        return complete;
-    }
-
-    /** For the rules of 0.2, where a plan keeps its finalizers. */
-    Plan<Status> turnOnWithFinalizer() {
-        return feature.hasCleanup() ? turnOn().finalizer(finalizer) : turnOn();
+        
     }
 
     Plan<Status> turnOn() {
@@ -125,25 +114,10 @@ final class Steps {
         };
     }
 
-    /** For the rules of 0.2, where the reconciler also plans the cleanup. */
-    Plan<Status> cleanUpAndRelease() {
-        if (!seen.meta().finalizers().contains(finalizer)) {
-            return EMPTY;
-        }
-        Plan<Status> plan = cleanUp();
-        if (program.is(Trait.EXPLICIT_REMOVAL)) {
-            return plan.release(finalizer);
-        }
-        return complete ? plan : plan.finalizer(finalizer);
-    }
-
     private Plan<Status> closeAccount() {
         Rollout server = server();
         Plan<Status> backup = roll(Rollout.of(seen, job("last-backup:1")));
-        Plan<Status> plan = program.hasDefaults()
-                ? EMPTY.applyAndWait(server).and(backup)
-                : EMPTY.apply(server).when(server.complete(), backup);
-        return plan.run(new Call(name, "drop " + account()));
+        return EMPTY.applyAndWait(server).and(backup).run(new Call(name, "drop " + account()));
     }
 
     private String account() {
@@ -152,11 +126,8 @@ final class Steps {
 
     private Plan<Status> runOnce(String verb, String token) {
         complete &= seen.remembered(name).equals(Optional.of(token));
-        if (program.hasDefaults()) {
-            return report(EMPTY.runOnce(name, token, new Call(name, verb)));
-        }
-        return report(complete ? EMPTY : EMPTY.run(new Call(name, verb)).remember(name, token));
-    }
+        return report(EMPTY.runOnce(name, token, new Call(name, verb)));
+}
 
     private Plan<Status> initialize() {
         if (!program.marksClaimOf(feature)) {
@@ -185,7 +156,7 @@ final class Steps {
 
     private Plan<Status> patchVersion(V1ConfigMap map) {
         // after a step that waits, even a patch without an effect would stop the plan
-        return program.hasDefaults() && version.equals(map.getData().get("version"))
+        return  version.equals(map.getData().get("version"))
                 ? EMPTY
                 : EMPTY.patch(map, Map.of("data", Map.of("version", version)));
     }
@@ -239,7 +210,7 @@ final class Steps {
 
     private GeneratedSecret secret(V1ObjectMeta meta) {
         var secret = GeneratedSecret.of(new V1Secret().metadata(meta)).password("password");
-        secret = program.is(Trait.SYNCED_SECRETS) ? secret.synced() : secret;
+        
         return program.retainsSecretOf(feature) ? secret.retained() : secret;
     }
 
@@ -291,9 +262,9 @@ final class Steps {
 
     private V1ClusterRoleBinding binding() {
         // without the site, twins want the same binding, and one of them needs a person
-        String prefix = program.hasDefaults() ? site : now.id;
+        
         return new V1ClusterRoleBinding()
-                .metadata(new V1ObjectMeta().name(prefix + "." + childName()).labels(labels()))
+                .metadata(new V1ObjectMeta().name(site + "." + childName()).labels(labels()))
                 .roleRef(new V1RoleRef()
                         .apiGroup("rbac.authorization.k8s.io")
                         .kind("ClusterRole")

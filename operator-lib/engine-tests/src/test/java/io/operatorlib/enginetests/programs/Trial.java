@@ -5,7 +5,6 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.enginetests.programs.Model.Violation;
 import io.operatorlib.enginetests.programs.Program.Move;
-import io.operatorlib.enginetests.programs.Program.Trait;
 import io.operatorlib.enginetests.programs.Situation.Run;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> Start the operator and create a resource → the history → end all faults and revert all edits → delete the
  * resources. The {@link Model} judges the cluster after each move, and while the operator works.
  *
- * <p><b>Limits.</b> Programs with {@link Trait#V0_3} or {@link Trait#V0_4} need the simulation, where nothing changes during a look.
+ * <p><b>Limits.</b> {@link StepOrder} and the programs beyond {@link Program#seeded} need the simulation, where nothing changes during a look.
  */
 final class Trial {
     /** Longer than the operator's longest delay, that of a list which was refused. */
@@ -71,11 +70,6 @@ final class Trial {
         return simulate(program, server, false, any -> {});
     }
 
-    /** The comparison of two releases calls this method by its name. */
-    static List<String> simulateEndState(Program program) {
-        return simulateToEnd(program).describe();
-    }
-
     static EndState simulateToEnd(Program program) {
         var state = new AtomicReference<EndState>();
         simulate(
@@ -102,7 +96,7 @@ final class Trial {
                     sim,
                     sim.scheduler(),
                     server.apply(cluster.server().as(Caller.ADMIN)),
-                    new Situation(program, "sim"));
+                    new Situation(program, "sim", /* simulated= */ true));
             cluster.server().observe(request -> {
                 // a pod can succeed and be deleted between two looks
                 if (program.tracksContents()

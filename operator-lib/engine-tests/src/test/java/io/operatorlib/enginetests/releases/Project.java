@@ -12,7 +12,6 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.releases.Release.Stage;
 import io.operatorlib.enginetests.releases.Release.Version;
 import io.operatorlib.enginetests.releases.Sequence.Trait;
@@ -65,7 +64,7 @@ record Project(Sequence sequence, SpecTypes types, String id, int port, Path fol
     }
 
     private Operator makeOperator(Release release) {
-        var operator = LatestRules.operator("apps")
+        var operator = Operator.named("apps")
                 .crd(crd(release))
                 .crdPolicy(
                         appliesCrd() ? CrdPolicy.APPLY : sequence.is(Trait.CHECK) ? CrdPolicy.CHECK : CrdPolicy.PRINT)

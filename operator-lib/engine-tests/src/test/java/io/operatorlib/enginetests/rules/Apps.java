@@ -17,7 +17,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Kind;
@@ -31,7 +30,6 @@ import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.Sim;
@@ -85,16 +83,16 @@ final class Apps implements AutoCloseable {
     }
 
     void start(Reconciler<Spec, Status> reconciler) {
-        start(LatestRules.DEFAULTS, controller().reconcile(reconciler));
+        start(controller().reconcile(reconciler));
     }
 
     /** Starts an operator, in place of the one that runs. */
-    void start(Defaults defaults, Controller<?, ?>... controllers) {
-        start(defaults, ControllerOptions.of(controllers[0].kind()), controllers);
+    void start( Controller<?, ?>... controllers) {
+        start( ControllerOptions.of(controllers[0].kind()), controllers);
     }
 
-    void start(Defaults defaults, ControllerOptions options, Controller<?, ?>... controllers) {
-        var operator = Operator.named("apps").defaults(defaults).crd(Crd.hub(controllers[0].kind()));
+    void start( ControllerOptions options, Controller<?, ?>... controllers) {
+        var operator = Operator.named("apps").crd(Crd.hub(controllers[0].kind()));
         for (Controller<?, ?> controller : controllers) {
             operator = operator.controller(controller.handles(Call.class, (call, seen, context) -> {
                 if (call.what().equals("fail")) {

@@ -20,13 +20,11 @@ import io.operatorlib.ClaimMark;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -159,7 +157,7 @@ class ClaimMarkTest {
     void aJobThatEndsWhileTheOperatorIsAwayCountsAlthoughTheNextPlanPrunesIt() {
         start(Form.JOB, /* onClaim= */ true);
         createAndAwaitJob();
-        apps.start(LatestRules.DEFAULTS, Controller.of(APP).reconcile(seen -> Plan.withoutStatus()));
+        apps.start(Controller.of(APP).reconcile(seen -> Plan.withoutStatus()));
         apps.declare("a", "suspended");
         assertThat(readMark(0)).isEmpty();
 
@@ -277,9 +275,7 @@ class ClaimMarkTest {
 
     @Test
     void theJobGoesWithItsClaimAlthoughThePlanWaitsForThatClaim() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(seen -> plan().apply(claim(seen, "data"))
                                 .applyAndWait(
                                         job(seen, "import").onceOn(ClaimMark.of(seen, "import", "a-data"), "dump"))));
@@ -306,9 +302,7 @@ class ClaimMarkTest {
 
     @Test
     void anotherKeyIsOtherWorkAlthoughTheJobAndTheTextStay() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(seen -> plan().apply(claim(seen, "data"))
                                 .applyAndWait(job(seen, "migrate")
                                         .onceOn(ClaimMark.of(seen, seen.spec().text(), "a-data"), "v1"))));
@@ -321,9 +315,7 @@ class ClaimMarkTest {
 
     @Test
     void aCleanupCanDeleteTheClaimAfterItsWork() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(seen -> plan().apply(claim(seen, "data")))
                         .cleanup(FINALIZER, seen -> {
                             var plan = plan().applyAndWait(
@@ -345,7 +337,7 @@ class ClaimMarkTest {
     @Test
     void severalMarksSurviveTheFirstApplyOfACreatedClaim() {
         var keys = List.of("one", "two", "three", "four", "five", "six");
-        apps.start(LatestRules.DEFAULTS, controller().reconcile(seen -> {
+        apps.start(controller().reconcile(seen -> {
             var plan =
                     seen.owned(V1PersistentVolumeClaim.class).isEmpty() ? plan().create(claim(seen, "data")) : plan();
             plan = seen.spec().text().equals("applied") ? plan.apply(claim(seen, "data")) : plan;
@@ -370,21 +362,20 @@ class ClaimMarkTest {
             return plan().apply(job(seen, "tool").onceOn(mark, seen.spec().text()))
                     .runOnceOn(mark, "other", new Call("import"));
         };
-        apps.start(LatestRules.DEFAULTS, controller().reconcile(twice));
+        apps.start(controller().reconcile(twice));
         apps.declare("a", "");
         assertThat(apps.reconciled("a")).contains("needs 1 to 4096 characters");
         apps.declare("a", "dump");
         assertThat(apps.reconciled("a")).contains("two steps write the mark import of the claim a-data");
-        apps.start(Defaults.V0_2, controller().reconcile(twice));
-        assertThat(apps.reconciled("a")).contains("add .defaults(Defaults." + LatestRules.DEFAULTS + ")");
-        apps.start(LatestRules.DEFAULTS, Controller.of(APP).owns(V1Job.class).reconcile(twice));
+        
+        apps.start(Controller.of(APP).owns(V1Job.class).reconcile(twice));
         assertThat(apps.reconciled("a")).contains("add .referencesLocal(V1PersistentVolumeClaim.class");
     }
 
     /** With a plain status, nothing but the claim survives {@code kubectl replace}. */
     private void start(Form form, boolean onClaim) {
         apps.start(
-                onClaim ? LatestRules.DEFAULTS : Defaults.V0_3,
+                
                 ControllerOptions.of(APP).plainStatus(),
                 Controller.of(APP)
                         .owns(V1StatefulSet.class)

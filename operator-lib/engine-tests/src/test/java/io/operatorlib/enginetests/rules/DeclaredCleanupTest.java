@@ -16,11 +16,9 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -31,7 +29,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cleanup that is a function of its own. */
@@ -48,12 +45,9 @@ class DeclaredCleanupTest {
         return plan().apply(server(seen, seen.spec().text()));
     }
 
-    @ParameterizedTest
-    @EnumSource(Defaults.class)
-    void aLastBackupPrecedesTheDropAlthoughTheServerIsDown(Defaults defaults) {
-        apps.start(
-                defaults,
-                controller()
+    @Test
+    void aLastBackupPrecedesTheDropAlthoughTheServerIsDown() {
+        apps.start(controller()
                         .cleanup(
                                 FINALIZER,
                                 seen -> plan().applyAndWait(
@@ -78,9 +72,7 @@ class DeclaredCleanupTest {
     @ParameterizedTest
     @ValueSource(strings = {"Orphan", "Foreground"})
     void aCleanupThatNeedsItsServerEndsAfterEachKindOfDeletion(String propagation) {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(DeclaredCleanupTest::serve)
                         .cleanup(
                                 FINALIZER,
@@ -103,9 +95,7 @@ class DeclaredCleanupTest {
 
     @Test
     void aResourceThatWasNeverReadyCanBeDeleted() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(seen ->
                                 plan().applyAndWait(server(seen, "broken")).apply(job(seen, "schema")))
                         .cleanup(FINALIZER, seen -> plan().run(new Call("unregister"))));
@@ -120,9 +110,7 @@ class DeclaredCleanupTest {
     @ParameterizedTest
     @ValueSource(strings = {"rollout", "applied", "created", "failure", "wait"})
     void anUnfinishedIndependentPartKeepsTheFinalizer(String step) {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(seen -> plan())
                         .cleanup(
                                 FINALIZER,
@@ -147,9 +135,7 @@ class DeclaredCleanupTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void eachDeletionWaitsForAJobOfItsOwnAlthoughThatHasNoOwner(boolean created) {
-        apps.start(
-                LatestRules.DEFAULTS,
-                Controller.of(APP).reconcile(seen -> plan()).cleanup(FINALIZER, seen -> {
+        apps.start(Controller.of(APP).reconcile(seen -> plan()).cleanup(FINALIZER, seen -> {
                     V1Job export = Apps.plainJob(
                             new V1ObjectMeta().name("export"), seen.spec().text());
                     return (created ? plan().create(export) : plan().apply(export)).run(new Call("drop"));
@@ -167,9 +153,7 @@ class DeclaredCleanupTest {
 
     @Test
     void aResourceThatWasRescuedFromItsDeletionGetsANewLastBackup() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(seen -> plan())
                         .cleanup(
                                 FINALIZER,
@@ -188,9 +172,7 @@ class DeclaredCleanupTest {
 
     @Test
     void aFinalizerFollowsItsConditionAndCleanupsRunInTheirOrder() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(DeclaredCleanupTest::serve)
                         .cleanup(
                                 "example.com/first",
@@ -222,46 +204,20 @@ class DeclaredCleanupTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
+    
     void whatHasNoDefaultIsDemandedWhenTheOperatorIsBuilt() {
         var plain = controller().reconcile(seen -> plan());
-        var operator = LatestRules.operator("apps");
+        var operator = Operator.named("apps");
 
-        assertThatThrownBy(() -> operator.controller(plain.finalizer(FINALIZER)))
-                .hasMessageContaining(".cleanup(");
-        assertThatThrownBy(() -> Operator.named("apps")
-                        .defaults(Defaults.V0_2)
-                        .controller(plain.finalizer(FINALIZER))
-                        .defaults(LatestRules.DEFAULTS))
-                .hasMessageContaining(".cleanup(");
+        
         assertThatThrownBy(() -> operator.controller(plain).controller(plain)).hasMessageContaining(".reconcile(name,");
         assertThatThrownBy(() -> operator.controller(controller().cleanup(FINALIZER, seen -> plan())))
                 .hasMessageContaining("has no reconciler");
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void theOldRulesWarnWhenTheyReleasePastAnUnfinishedStep() {
-        apps.start(
-                Defaults.V0_2,
-                controller()
-                        .finalizer(FINALIZER)
-                        .reconcile(seen -> plan().finalizer(FINALIZER)
-                                .when(false, plan().generate(login(seen)).apply(job(seen, "backup")))
-                                .release(FINALIZER)));
-        apps.declare("a", "");
-
-        apps.delete("a");
-
-        assertThat(apps.exists("a")).isFalse();
-        assertThat(apps.eventReasons()).contains("StepSkipped");
-    }
-
-    @Test
     void readyNamesTheStepForWhichTheCleanupWaitsNow() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller()
+        apps.start(controller()
                         .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")))
                         .cleanup(
                                 FINALIZER,
@@ -276,4 +232,22 @@ class DeclaredCleanupTest {
                 .startsWith("Unknown NotReconciled")
                 .contains("the audit has ended");
     }
+
+    @Test
+void aSpecForWhichTheReconcilerThrowsDoesNotBlockTheCleanup() {
+apps.start(controller().cleanup(FINALIZER, seen -> plan().apply(job(seen, "dump")).run(new Call("drop"))).reconcile(seen -> {
+if (seen.spec().text().equals("typo")) {
+throw new IllegalArgumentException("the spec has a typo");
+}
+return plan();
+}));
+apps.declare("a", "");
+apps.declare("a", "typo");
+
+apps.delete("a");
+
+assertThat(apps.exists("a")).isFalse();
+assertThat(apps.countJobs()).isOne();
+assertThat(apps.calls).contains("drop");
+}
 }

@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
 import io.operatorlib.Condition;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.SimulationFailure;
 import java.io.IOException;
@@ -18,7 +16,6 @@ import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An {@code Error} of the author's code is reported as an exception is. */
@@ -43,9 +40,8 @@ class ErrorsTest {
                 new ServiceConfigurationError(TEXT, new IOException("no such file")));
     }
 
-    private void start(Defaults defaults, Error error) {
+    private void start( Error error) {
         apps.start(
-                defaults,
                 Apps.controller()
                         .handles(Register.class, (action, seen, context) -> {
                             if (fails) {
@@ -78,9 +74,9 @@ class ErrorsTest {
                 }));
     }
 
-    private void assertThatStepFails(Defaults defaults, Error error) {
+    private void assertThatStepFails( Error error) {
         apps.surroundings = ErrorsTest::ignoreCaughtErrors;
-        start(defaults, error);
+        start( error);
 
         apps.declare("a", "two");
 
@@ -97,7 +93,7 @@ class ErrorsTest {
     @ParameterizedTest
     @MethodSource("errors")
     void anErrorInAnActionEndsASimulation(Error error) {
-        start(LatestRules.DEFAULTS, error);
+        start(error);
 
         assertThatThrownBy(() -> apps.declare("a", "two"))
                 .isInstanceOf(SimulationFailure.class)
@@ -108,19 +104,13 @@ class ErrorsTest {
     @ParameterizedTest
     @MethodSource("errors")
     void anErrorInAnActionFailsItsStep(Error error) {
-        assertThatStepFails(LatestRules.DEFAULTS, error);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void thatHoldsUnderAllRules(Defaults defaults) {
-        assertThatStepFails(defaults, new NoClassDefFoundError(TEXT));
+        assertThatStepFails(error);
     }
 
     @ParameterizedTest
     @MethodSource("errors")
     void anErrorInACleanupIsReportedAndKeepsTheResource(Error error) {
-        start(LatestRules.DEFAULTS, error);
+        start(error);
 
         apps.delete("a");
         assertThat(apps.reconciled("a")).startsWith("False").contains(TEXT);

@@ -16,11 +16,9 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -50,13 +48,11 @@ class FailedPollTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_3, false, false", "V0_4, false, true", "V0_4, true, false"})
+    @CsvSource({"false, true", "true, false"})
     void anEditDuringAnOutageIsReportedAndCarriedOutSoonAfterwards(
-            Defaults defaults, boolean expected, boolean likeAStep) {
+             boolean expected, boolean likeAStep) {
         var options = ControllerOptions.of(APP);
-        apps.start(
-                defaults,
-                expected ? options.expectsFailedPolls() : options,
+        apps.start(expected ? options.expectsFailedPolls() : options,
                 polling().reconcile(FailedPollTest::follow));
         apps.declare("a", "small");
         down = true;
@@ -82,9 +78,8 @@ class FailedPollTest {
         assertThat(apps.reconciled("a")).startsWith("True");
     }
 
-    @ParameterizedTest
-    @CsvSource({"V0_2, DEBUG", "V0_3, DEBUG", "V0_4, WARN"})
-    void theTextOfAFailureIsAWarningOnlyWithTheRulesThatAlsoShowItInTheStatus(Defaults defaults, String level) {
+    @Test
+    void theTextOfAFailureIsLoggedInOneWarning() {
         var logger = (Logger) LoggerFactory.getLogger(PollMonitor.class);
         var log = new ListAppender<ILoggingEvent>();
         log.start();
@@ -94,7 +89,7 @@ class FailedPollTest {
             var leaking = Controller.of(APP).polls(Remote.class, Duration.ofHours(1), seen -> {
                 throw new SQLException("no connection to ?password=test-only");
             });
-            apps.start(defaults, leaking.reconcile(seen -> plan()));
+            apps.start(leaking.reconcile(seen -> plan()));
             apps.declare("leaking", "");
         } finally {
             logger.detachAppender(log);
@@ -106,14 +101,14 @@ class FailedPollTest {
         lines.filteredOn(line -> line.getThrowableProxy() != null
                         || line.getFormattedMessage().contains("test-only"))
                 .map(line -> line.getLevel().toString())
-                .containsExactly(level);
+                .containsExactly("WARN");
         lines.filteredOn(line -> line.getLevel().equals(Level.WARN)).hasSize(1);
     }
 
     @Test
     void theFailureEndsAlthoughThePlanIsEmpty() {
         down = true;
-        apps.start(LatestRules.DEFAULTS, polling().reconcile(seen -> Plan.withoutStatus()));
+        apps.start(polling().reconcile(seen -> Plan.withoutStatus()));
         apps.declare("a", "");
         apps.declare("b", "");
         assertThat(apps.reconciled("a")).startsWith("False PollFailed");
@@ -128,9 +123,7 @@ class FailedPollTest {
 
     @Test
     void theAnswerOfAnotherPollDoesNotHideTheFailure() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                polling()
+        apps.start(polling()
                         .polls(Quota.class, Duration.ofHours(1), seen -> {
                             throw new IOException("503");
                         })
@@ -152,7 +145,7 @@ class FailedPollTest {
                     return new Remote("");
                 })
                 .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")));
-        apps.start(LatestRules.DEFAULTS, slow);
+        apps.start(slow);
         apps.declare("a", "small");
 
         apps.cluster.edit(APP, "a", spec -> new Spec("large"));
@@ -163,22 +156,20 @@ class FailedPollTest {
         assertThat(apps.reconciled("a")).startsWith("True");
 
         JsonObject before = apps.get("a");
-        apps.start(LatestRules.DEFAULTS, slow);
+        apps.start(slow);
         assertThat(apps.get("a")).isEqualTo(before);
 
         down = true;
         apps.declare("a", "huge");
         before = apps.get("a");
-        apps.start(LatestRules.DEFAULTS, slow);
+        apps.start(slow);
         assertThat(apps.get("a")).isEqualTo(before);
     }
 
     @Test
     void aHarmlessFailureOfAStepDoesNotHideThePoll() {
         down = true;
-        apps.start(
-                LatestRules.DEFAULTS,
-                ControllerOptions.of(APP).readyDespite(Outcome.Failed::writes),
+        apps.start(ControllerOptions.of(APP).readyDespite(Outcome.Failed::writes),
                 polling().reconcile(seen -> follow(seen).independently(part -> part.apply(Apps.map(seen, "INVALID")))));
 
         apps.declare("a", "");
@@ -188,9 +179,7 @@ class FailedPollTest {
 
     @Test
     void aMissingObjectIsAnAnswer() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                Controller.of(APP)
+        apps.start(Controller.of(APP)
                         .reads(
                                 V1Secret.class,
                                 Remote.class,
@@ -208,7 +197,7 @@ class FailedPollTest {
     /** What another step can undo is read back, where a record would say that "off" has run already. */
     @Test
     void aPolledMaintenanceModeEndsAfterTheRevertOfAFailedMigration() {
-        apps.start(LatestRules.DEFAULTS, polling().reconcile(seen -> {
+        apps.start(polling().reconcile(seen -> {
             var migration = job(seen, seen.spec().text()).oncePer(seen.spec().text());
             return converge(seen, migration.complete() ? "off" : "on").applyAndWait(migration);
         }));

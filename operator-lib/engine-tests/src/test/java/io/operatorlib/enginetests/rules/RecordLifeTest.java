@@ -1,5 +1,12 @@
 package io.operatorlib.enginetests.rules;
 
+import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.crd.Crd;
+import static io.operatorlib.enginetests.rules.Apps.map;
+import static io.operatorlib.enginetests.rules.Apps.claim;
 import static io.operatorlib.enginetests.rules.Apps.APP;
 import static io.operatorlib.enginetests.rules.Apps.FINALIZER;
 import static io.operatorlib.enginetests.rules.Apps.controller;
@@ -18,13 +25,11 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Rollout;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -34,7 +39,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A record belongs to one resource, and ends with its child. */
@@ -77,9 +81,7 @@ class RecordLifeTest {
 
     @Test
     void pruningForgetsNoJobOfAnotherController() {
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller().reconcile("search", RecordLifeTest::search),
+        apps.start(controller().reconcile("search", RecordLifeTest::search),
                 controller().reconcile("other", seen -> plan().prune()));
         apps.declare("a", "on");
 
@@ -108,9 +110,7 @@ class RecordLifeTest {
     @Test
     void theRecordsInANamespaceGoWithIt() {
         var sandbox = APP.clusterScoped();
-        apps.start(
-                LatestRules.DEFAULTS,
-                Controller.of(sandbox).owns(V1Namespace.class).owns(V1Job.class).reconcile(seen -> {
+        apps.start(Controller.of(sandbox).owns(V1Namespace.class).owns(V1Job.class).reconcile(seen -> {
                     var secret = new V1Secret().metadata(seen.childMeta("login").namespace("a-dev"));
                     var stage = plan().apply(new V1Namespace().metadata(seen.childMeta("dev")))
                             .generate(GeneratedSecret.of(secret).password("password"))
@@ -165,9 +165,7 @@ class RecordLifeTest {
     @Test
     void twoControllersCannotShareTheKeyOfAnAction() {
         Reconciler<Spec, Status> register = seen -> plan().runOnce("registered", "yes", new Call("register"));
-        apps.start(
-                LatestRules.DEFAULTS,
-                controller().reconcile("one", register),
+        apps.start(controller().reconcile("one", register),
                 controller().reconcile("two", register));
 
         apps.declare("a", "");
@@ -206,10 +204,9 @@ class RecordLifeTest {
                                 "drop " + seen.remembered("database").orElse("nothing"))));
     }
 
-    @ParameterizedTest
-    @EnumSource(Defaults.class)
-    void aCopyUnderAnotherNameHasItsOwnValuesEvenIfItsManifestIsAppliedAgain(Defaults defaults) {
-        apps.start(defaults, databases());
+    @Test
+    void aCopyUnderAnotherNameHasItsOwnValuesEvenIfItsManifestIsAppliedAgain() {
+        apps.start(databases());
         apps.declare("a", "");
         JsonObject copy = apps.export("a", "b");
 
@@ -249,11 +246,10 @@ class RecordLifeTest {
     }
 
     @Test
-    void anExportFromBeforeTheNewDefaultsAsksToo() {
-        apps.start(Defaults.V0_2, databases());
-        apps.declare("a", "");
+    void anExportOfValuesWithoutAUidAsksToo() {
+        storeValueWithoutUid();
         JsonObject export = apps.export("a", "a");
-        apps.start(LatestRules.DEFAULTS, databases());
+        apps.start(databases());
         assertThat(apps.export("a", "a"))
                 .as("the upgrade changes no annotation")
                 .isEqualTo(export);
@@ -267,9 +263,7 @@ class RecordLifeTest {
     @ParameterizedTest
     @CsvSource({"first-size, True", "another-key, False Recreated"})
     void anExportAsksNothingIfTheAuthorKeepsAllItsValues(String secondKey, String reconciled) {
-        apps.start(
-                LatestRules.DEFAULTS,
-                ControllerOptions.of(APP).keepsWhenRecreated("first-text").keepsWhenRecreated(secondKey),
+        apps.start(ControllerOptions.of(APP).keepsWhenRecreated("first-text").keepsWhenRecreated(secondKey),
                 controller()
                         .reconcile(seen -> plan().remember(
                                         "first-text",
@@ -290,7 +284,7 @@ class RecordLifeTest {
 
     @Test
     void anExportThatIsDeletedWithoutAnAnswerCleansNothingUp() {
-        apps.start(LatestRules.DEFAULTS, databases());
+        apps.start(databases());
         apps.declare("a", "");
         JsonObject export = apps.export("a", "a");
         apps.delete("a");
@@ -305,7 +299,7 @@ class RecordLifeTest {
 
     @Test
     void aRestoreKeepsTheValuesAlthoughItsManagedFieldsComeLater() {
-        apps.start(LatestRules.DEFAULTS, databases());
+        apps.start(databases());
         apps.declare("a", "");
         JsonObject saved = apps.get("a");
         JsonObject export = apps.export("a", "a");
@@ -320,22 +314,38 @@ class RecordLifeTest {
     }
 
     @Test
-    void valuesSurviveAChangeOfTheDefaultsInBothDirections() {
-        apps.start(Defaults.V0_2, databases());
-        apps.declare("a", "");
+void valuesWithoutAUidCountAlsoAfterARestart() {
+storeValueWithoutUid();
 
-        for (Defaults defaults : List.of(LatestRules.DEFAULTS, Defaults.V0_2, LatestRules.DEFAULTS)) {
-            apps.start(defaults, databases());
-            assertThat(apps.reconciled("a")).startsWith("True");
-        }
+for (int start = 0; start < 2; start++) {
+apps.start(databases());
+assertThat(apps.reconciled("a")).startsWith("True");
+}
+apps.delete("a");
 
-        assertThat(apps.calls).containsExactly("create db-a");
-    }
+assertThat(apps.calls).containsExactly("drop db-a");
+}
+
+/** Stores a resource with a remembered value as release 0.2.0 has left it. */
+private void storeValueWithoutUid() {
+apps.cluster.create(Json.parse(Crd.hub(APP).json()));
+apps.settle();
+var client = new KubeClient(apps.cluster.server().as(Caller.ADMIN));
+client.create(KindRef.of(APP), "default", Json.parse("""
+                {metadata: {name: a, finalizers: ['example.com/data'], annotations: {
+                   'operatorlib.io/remembered': '{"namespace":"default","name":"a","origin":"default","copy":"40fb383fd06f978a"}',
+                   'remembered.operatorlib.io/database': 'db-a'}},
+                 spec: {text: ''}}"""), "apps");
+client.mergePatch(KindRef.of(APP), new ResourceKey("default", "a"), "status", Json.parse("""
+                {status: {count: 0, observedGeneration: 1, conditions: [
+                   {type: Remembered, status: 'True', lastTransitionTime: '2030-01-01T00:01:30Z', reason: CopyOfAnnotations,
+                    message: '{"namespace":"default","name":"a","origin":"default","values":{"database":"db-a"}}'}]}}"""), "apps");
+}
 
     @ParameterizedTest
-    @CsvSource({"V0_2, true", "V0_2, false", "V0_4, true", "V0_4, false"})
-    void theLabelOfAShardRunsNoJobAgain(Defaults defaults, boolean jobIsGone) {
-        apps.start(defaults, controller().reconcile(seen -> {
+    @ValueSource(booleans = {true, false})
+    void theLabelOfAShardRunsNoJobAgain(boolean jobIsGone) {
+        apps.start(controller().reconcile(seen -> {
             V1Job job = Apps.plainJob(seen.childMeta("job"), "import");
             job.getSpec()
                     .getTemplate()
@@ -355,5 +365,40 @@ class RecordLifeTest {
 
         assertThat(apps.countJobs()).isEqualTo(2);
         assertThat(apps.has(V1Job.class, "a-job")).isEqualTo(!jobIsGone);
+    }
+
+    /** The Secret is not restored, so a resource that uses its records misses the Secret. */
+    @ParameterizedTest
+    @CsvSource({"nothing, NamespaceChanged", "child, SecretLost", "managed fields, SecretLost", "answer, SecretLost"})
+    void inAnotherNamespaceTheRecordsCountOnlyIfSomethingShowsARestore(String evidence, String reason) {
+        apps.start(seen -> plan().apply(map(seen, "settings")).generate(login(seen)));
+        apps.declare("a", "");
+        apps.cluster.create("/api/v1/namespaces", "{\"metadata\": {\"name\": \"other\"}}");
+        if (evidence.equals("child")) {
+            JsonObject child = apps.cluster
+                    .get("/api/v1/namespaces/default/configmaps/a-settings")
+                    .orElseThrow()
+                    .deepCopy();
+            Json.object(child, "metadata").keySet().retainAll(List.of("name", "labels", "annotations"));
+            apps.cluster.create("/api/v1/namespaces/other/configmaps", child.toString());
+            apps.settle();
+        }
+        JsonObject export = apps.export("a", "a");
+        if (evidence.equals("answer")) {
+            Json.object(export, "metadata", "annotations").addProperty("operatorlib.io/restored-into", "other");
+        }
+        String path = Apps.PATH.replace("default", "other");
+
+        apps.cluster.create(path, export.toString());
+        if (evidence.equals("managed fields")) {
+            var entries = Json.at(apps.get("a"), "metadata", "managedFields");
+            apps.cluster.patch(path + "/a", "{\"metadata\": {\"managedFields\": " + entries + "}}");
+        }
+        apps.settle();
+
+        assertThat(Json.objects(apps.cluster.get(path + "/a").orElseThrow(), "status", "conditions"))
+                .filteredOn(condition -> Json.text(condition, "type").equals("Reconciled"))
+                .extracting(condition -> Json.text(condition, "reason"))
+                .containsExactly(reason);
     }
 }

@@ -1,5 +1,13 @@
 package io.operatorlib.enginetests.rules;
 
+import io.operatorlib.Pods;
+import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
+import static io.operatorlib.enginetests.rules.Apps.server;
+import static io.operatorlib.enginetests.rules.Apps.pods;
+import static io.operatorlib.enginetests.rules.Apps.claim;
 import static io.operatorlib.enginetests.rules.Apps.controller;
 import static io.operatorlib.enginetests.rules.Apps.login;
 import static io.operatorlib.enginetests.rules.Apps.map;
@@ -11,8 +19,6 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
-import io.operatorlib.Defaults;
-import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
@@ -160,14 +166,10 @@ class SecretRulesTest {
     }
 
     @Test
-    void theOldRulesWarnOfARotationOfASuppliedSecretAndRunAllOtherSteps() {
-        apps.start(Defaults.V0_2, controller().reconcile(seen -> {
+    void theRotationOfASuppliedSecretWarnsAndAllOtherStepsRun() {
+        apps.start( controller().reconcile(seen -> {
             String request = seen.spec().text();
-            var plan = seen.owned(V1Secret.class, "a-login")
-                    .filter(any -> !seen.remembered("rotation").orElse(request).equals(request))
-                    .map(plan()::delete)
-                    .orElse(plan());
-            return plan.generate(login(seen))
+            return plan().generate(login(seen).rotatedPer(request))
                     .remember("rotation", request)
                     .apply(map(seen, request))
                     .prune();
@@ -188,28 +190,51 @@ class SecretRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, True", "true, False AlreadyExists"})
-    void theOldRulesLeaveTheLabelsOfASharedSecretToItsHolder(boolean valuesDiffer, String reconciled) {
-        apps.start(Defaults.V0_2, controller().reconcile(seen -> {
-            var shared = new V1Secret()
-                    .metadata(seen.ownedMeta("cookie")
-                            .putLabelsItem("release", seen.spec().text()))
-                    .putStringDataItem("user", valuesDiffer ? seen.spec().text() : "admin");
-            return plan().generate(GeneratedSecret.of(shared)
-                    .password("key")
-                    .retained()
-                    .synced());
+    @CsvSource({"supplied, False SecretProtected", "a-data, True", "retained, True"})
+    void aPasswordMustOutliveEachMountedClaim( String mounted, String reconciled) {
+        apps.start(controller().reconcile(seen -> {
+            var template = mountWithPassword(mounted);
+            return plan().generate(mounted.equals("retained") ? login(seen).retained() : login(seen))
+                    .apply(claim(seen, "data"))
+                    .apply(Resources.deployment(seen.childMeta("db"), Map.of("app", "db"), 1, template));
         }));
-        apps.declare("first", "1");
 
-        apps.declare("second", "2");
+        apps.declare("a", "");
 
-        assertThat(apps.reconciled("second")).startsWith(reconciled);
-        assertThat(apps.cluster
-                        .get(V1Secret.class, "cookie")
-                        .orElseThrow()
-                        .getMetadata()
-                        .getLabels())
-                .containsEntry("release", "1");
+        assertThat(apps.reconciled("a")).startsWith(reconciled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Retain, False SecretProtected", "Delete, True"})
+    void aPasswordMustOutliveAMountedClaimThatAnotherStatefulSetLeaves(String whenDeleted, String reconciled) {
+        apps.start(controller().owns(V1StatefulSet.class).reconcile(seen -> {
+            var store =
+                    Resources.statefulSet(seen.childMeta("store"), Map.of("app", "store"), 1, pods("store", "Always"));
+            store.getSpec()
+                    .addVolumeClaimTemplatesItem(
+                            Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), "1Gi", null))
+                    .persistentVolumeClaimRetentionPolicy(
+                            new V1StatefulSetPersistentVolumeClaimRetentionPolicy().whenDeleted(whenDeleted));
+            var template = mountWithPassword("data-a-store-0");
+            return plan().generate(login(seen))
+                    .apply(store)
+                    .apply(Resources.deployment(seen.childMeta("db"), Map.of("app", "db"), 1, template));
+        }));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith(reconciled);
+    }
+
+    private static V1PodTemplateSpec mountWithPassword(String claim) {
+        var template = pods("db", "Always");
+        template.getSpec()
+                .addVolumesItem(new V1Volume()
+                        .name("data")
+                        .persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(claim)))
+                .getContainers()
+                .get(0)
+                .addEnvItem(Pods.envFromSecret("PASSWORD", "a-login", "password"));
+        return template;
     }
 }

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.rules;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static io.operatorlib.enginetests.rules.Apps.controller;
 import static io.operatorlib.enginetests.rules.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,14 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Defaults;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Plan;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Objects without an owner reference that two resources name. */
 class SharedObjectsTest {
@@ -26,16 +24,16 @@ class SharedObjectsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"V0_2, true", "V0_2, false", "V0_4, true"})
-    void aRetainedSecretPassesOnOnlyWhenItsResourceIsGone(Defaults defaults, boolean hasRecord) {
-        apps.start(defaults, controller().reconcile(seen -> {
+    @ValueSource(booleans = {true, false})
+    void aRetainedSecretPassesOnOnlyWhenItsResourceIsGone(boolean hasRecord) {
+        apps.start(controller().reconcile(seen -> {
             var template = new V1Secret()
                     .metadata(seen.ownedMeta("login"))
                     .putStringDataItem("host", seen.meta().name());
             return plan().generate(GeneratedSecret.of(template)
                     .password("password")
                     .retained()
-                    .synced());
+                    );
         }));
         apps.declare("a", "");
         if (!hasRecord) { // as release 0.2.0 has left it
@@ -53,14 +51,13 @@ class SharedObjectsTest {
         assertThat(apps.reconciled("a")).startsWith("False AlreadyExists");
     }
 
-    @ParameterizedTest
-    @CsvSource({"V0_2, false, True", "V0_2, true, True", "V0_4, false, False AlreadyExists"})
-    void onlyTheNewDefaultsRefuseToShareARetainedChild(Defaults defaults, boolean synced, String second) {
-        apps.start(defaults, controller().reconcile(seen -> {
+    @Test
+    void twoResourcesCannotShareARetainedChild() {
+        apps.start(controller().reconcile(seen -> {
             var key = GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta("key")))
                     .password("key")
                     .retained();
-            return plan().generate(synced ? key.synced() : key);
+            return plan().generate( key);
         }));
         apps.declare("a", "");
         var stored = apps.cluster.get(V1Secret.class, "key").orElseThrow().getMetadata();
@@ -68,7 +65,7 @@ class SharedObjectsTest {
         apps.declare("b", "");
 
         assertThat(apps.reconciled("a")).startsWith("True");
-        assertThat(apps.reconciled("b")).startsWith(second);
+        assertThat(apps.reconciled("b")).startsWith("False AlreadyExists");
         assertThat(apps.cluster.get(V1Secret.class, "key").orElseThrow().getMetadata())
                 .isEqualTo(stored);
     }
@@ -85,10 +82,9 @@ class SharedObjectsTest {
         assertThat(apps.reconciled("b")).startsWith("True");
     }
 
-    @ParameterizedTest
-    @EnumSource(Defaults.class)
-    void aSharedObjectPassesOnWhenItsResourceNoLongerPlansIt(Defaults defaults) {
-        apps.start(defaults, controller().reconcile(seen -> switch (seen.spec().text()) {
+    @Test
+    void aSharedObjectPassesOnWhenItsResourceNoLongerPlansIt() {
+        apps.start(controller().reconcile(seen -> switch (seen.spec().text()) {
             case "off" -> plan();
             case "pending" -> Plan.withoutStatus();
             default ->

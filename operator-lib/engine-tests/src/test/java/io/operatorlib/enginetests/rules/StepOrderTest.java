@@ -1,7 +1,6 @@
 package io.operatorlib.enginetests.rules;
 
 import static io.operatorlib.enginetests.rules.Apps.claim;
-import static io.operatorlib.enginetests.rules.Apps.controller;
 import static io.operatorlib.enginetests.rules.Apps.job;
 import static io.operatorlib.enginetests.rules.Apps.login;
 import static io.operatorlib.enginetests.rules.Apps.map;
@@ -13,11 +12,9 @@ import com.google.common.collect.Iterables;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Condition;
-import io.operatorlib.Defaults;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.rules.Apps.Call;
 import io.operatorlib.enginetests.rules.Apps.Spec;
 import io.operatorlib.enginetests.rules.Apps.Status;
@@ -152,20 +149,6 @@ class StepOrderTest {
 
         assertThat(apps.calls).isEmpty();
         assertThat(apps.reconciled("a")).isEqualTo("False Waiting: Wait: waiting until the queue is empty");
-    }
-
-    @Test
-    void aStatedWaitNeedsTheNewDefaults() {
-        apps.start(
-                Defaults.V0_2,
-                controller().reconcile(seen -> plan().apply(map(seen, "new")).waitUntil(true, "now")));
-
-        apps.declare("a", "");
-
-        assertThat(apps.reconciled("a"))
-                .startsWith("False")
-                .contains("add .defaults(Defaults." + LatestRules.DEFAULTS + ")");
-        assertThat(apps.has(V1ConfigMap.class, "a-new")).isFalse();
     }
 
     @Test

@@ -12,7 +12,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
@@ -52,7 +51,7 @@ class GroupFaultsTest {
     }
 
     private static Operator operator(Controller<Spec, Status> controller) {
-        return LatestRules.operator("apps").crd(Crd.hub(APP)).controller(controller);
+        return Operator.named("apps").crd(Crd.hub(APP)).controller(controller);
     }
 
     private static long countMaps(SimCluster cluster, String version) {

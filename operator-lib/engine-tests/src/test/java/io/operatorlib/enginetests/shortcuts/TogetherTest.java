@@ -24,7 +24,7 @@ import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Step;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.plans.Workshop;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
@@ -85,7 +85,7 @@ class TogetherTest {
             sim.process(
                     "operator",
                     () -> api,
-                    ports -> operator = LatestRules.operator("apps")
+                    ports -> operator = Operator.named("apps")
                             .crd(Crd.hub(APP))
                             .controller(controller)
                             .start(OperatorEnvironment.of(
@@ -250,7 +250,6 @@ class TogetherTest {
     @Test
     void objectsFollowWhatTheyNeedAndOtherStepsKeepTheirPlaces() {
         var seen = Observed.of(APP, "default", "a", new Spec("x"))
-                .defaults(LatestRules.DEFAULTS)
                 .build();
         Plan<Status> plan = planChildren(seen, 1)
                 .apply(new V1RoleBinding().metadata(seen.ownedMeta("binding")))
@@ -289,7 +288,6 @@ class TogetherTest {
     @Test
     void objectsOfOneNameInSeveralNamespacesAreAGroupBeforeTheirWorkload() {
         var seen = Observed.of(APP, "default", "a", new Spec("x"))
-                .defaults(LatestRules.DEFAULTS)
                 .build();
         Plan<Status> plan = planChildren(seen, 0);
         for (String namespace : List.of("east", "west")) {
@@ -307,7 +305,6 @@ class TogetherTest {
     @Test
     void customKindsThatShareTheResourcesNameStillFollowTheOtherObjects() {
         var seen = Observed.of(APP, "default", "a", new Spec("x"))
-                .defaults(LatestRules.DEFAULTS)
                 .build();
         Plan<Status> plan = planChildren(seen, 0);
         for (String kind : List.of("Monitor", "Route")) {

@@ -12,7 +12,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.plans.Workshop;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
@@ -51,7 +51,7 @@ class UndecodableChildrenTest {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.running(
                     sim,
-                    ports -> LatestRules.operator("apps")
+                    ports -> Operator.named("apps")
                             .crd(Crd.hub(APP))
                             .controller(Controller.of(APP)
                                     .owns(V1Deployment.class)

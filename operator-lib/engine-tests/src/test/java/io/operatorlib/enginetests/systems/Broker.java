@@ -13,7 +13,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
@@ -101,7 +100,7 @@ final class Broker implements AutoCloseable {
                     .kind(USER, observe(ports, simulatedUsers.client(ports), () -> usersAnswer))
                     .kind(queueKind, observe(ports, simulatedQueues.client(ports), () -> true));
             extension
-                    .apply(LatestRules.operator("tenants"))
+                    .apply(Operator.named("tenants"))
                     .crd(Crd.hub(TENANT))
                     .controller(declarations
                             .apply(Controller.of(TENANT))

@@ -8,7 +8,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.testing.InMemoryObjects;
@@ -43,7 +43,7 @@ class BuiltInResourcesTest {
             var simulated = SimulatedKind.of(sim, QUEUE, queues);
             var cluster = SimCluster.running(
                     sim,
-                    ports -> LatestRules.operator("queues")
+                    ports -> Operator.named("queues")
                             .controller(Controller.of(MAP)
                                     .manages(ExternalSystem.of(MAP, "example.com/broker", meta -> "east/" + meta.key())
                                             .kind(QUEUE, simulated.client(ports))

@@ -8,7 +8,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.external.Comparison;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
@@ -68,7 +68,7 @@ record Cloud(Sim sim, SimCluster cluster, InMemoryObjects<Database> databases) {
                     .keptIf(app -> false)
                     .listingDelay(LAG)
                     .interval(Duration.ofSeconds(20));
-            return LatestRules.operator("apps")
+            return Operator.named("apps")
                     .crd(Crd.hub(APP))
                     .controller(Controller.of(APP)
                             .owns(V1Secret.class)

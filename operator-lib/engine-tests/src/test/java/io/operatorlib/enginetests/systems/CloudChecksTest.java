@@ -47,7 +47,7 @@ class CloudChecksTest {
     }
 
     private static void runBusyObjects(ChaosScenario<?> scenario) throws Throwable {
-        Checks.V0_6
+        Checks
                 .tests(scenario)
                 .filter(test -> test.getDisplayName().equals("busyObjects"))
                 .findFirst()
@@ -69,7 +69,7 @@ class CloudChecksTest {
     @Slow
     @TestFactory
     Stream<DynamicTest> aCorrectOperatorPassesAllChecks() {
-        return Checks.V0_6.tests(changeDatabases());
+        return Checks.tests(changeDatabases());
     }
 
     /** The expectation is true long before the database is usable, and the operator is silent for longer than a run takes to settle. */
@@ -77,7 +77,7 @@ class CloudChecksTest {
     @TestFactory
     Stream<DynamicTest> aCorrectOperatorPassesAllChecksInAVerySlowCloud() {
         var kind = DATABASE.comparedBy(Cloud::compare);
-        return Checks.V0_6.tests(ChaosScenario.ofFixture(
+        return Checks.tests(ChaosScenario.ofFixture(
                         "slow cloud",
                         sim -> Cloud.in(sim, kind, /* withPassword= */ false, Duration.ofMinutes(3)),
                         Cloud::cluster)
@@ -116,7 +116,7 @@ class CloudChecksTest {
         var scenario = Cloud.scenario(DATABASE.comparedBy((found, wanted) ->
                 Cloud.compare(found, wanted).updateIf(!Objects.equals(found.window(), wanted.window()), "window")));
 
-        assertThatThrownBy(() -> Checks.V0_6.tests(scenario))
+        assertThatThrownBy(() -> Checks.tests(scenario))
                 .hasMessageContainingAll("an App that exists is ready", "update database");
     }
 }

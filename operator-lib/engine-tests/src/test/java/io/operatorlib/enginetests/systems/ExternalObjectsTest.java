@@ -13,7 +13,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
@@ -288,7 +288,7 @@ class ExternalObjectsTest {
                 .manages(ExternalSystem.of(TENANT, "example.com/" + name, Meta::name)
                         .kind(QUEUE, broker.queues))
                 .reconcile(name, Broker::planQueues);
-        var operator = LatestRules.operator("tenants").controller(controller.apply("one"));
+        var operator = Operator.named("tenants").controller(controller.apply("one"));
 
         assertThatThrownBy(() -> operator.controller(controller.apply("two")))
                 .hasMessageContaining("put the kind into the key");

@@ -6,7 +6,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.testing.InMemoryObjects;
@@ -51,7 +51,7 @@ class IdentifiedChecksTest {
                 .fillsIn(topic -> topic.id() == 0 ? new Topic(topic.partitions(), ids.incrementAndGet()) : topic);
         return SimCluster.running(
                 sim,
-                ports -> LatestRules.operator("apps")
+                ports -> Operator.named("apps")
                         .crd(Crd.hub(APP))
                         .controller(Controller.of(APP)
                                 .manages(ExternalSystem.of(APP, "example.com/broker", meta -> "east/" + meta.key())
@@ -62,7 +62,7 @@ class IdentifiedChecksTest {
 
     @TestFactory
     Stream<DynamicTest> aCorrectOperatorNeedsNoDeclaration() {
-        return Checks.V0_6.tests(ChaosScenario.ofFixture("topics", IdentifiedChecksTest::start, cluster -> cluster)
+        return Checks.tests(ChaosScenario.ofFixture("topics", IdentifiedChecksTest::start, cluster -> cluster)
                 .given(APP, "a", new Spec(List.of("orders")))
                 .edit("another topic", APP, "a", spec -> new Spec(List.of("users")))
                 .edit("the first one returns", APP, "a", spec -> new Spec(List.of("orders")))

@@ -9,7 +9,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
@@ -85,7 +85,7 @@ class ReplacedObjectsTest {
 
     private void start() {
         sim.allowRepeatedEffects();
-        cluster.operator(ports -> LatestRules.operator("apps")
+        cluster.operator(ports -> Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .manages(ExternalSystem.of(APP, "example.com/broker", Meta::name)

@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Meta;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
@@ -29,9 +27,8 @@ class StatementsOnDataTest {
                 .kind(kind, new InMemoryObjects<>());
     }
 
-    private static Operator build(Defaults defaults, ExternalSystem<Spec, Status> system) {
+    private static Operator build( ExternalSystem<Spec, Status> system) {
         return Operator.named("tenants")
-                .defaults(defaults)
                 .controller(Controller.of(TENANT).manages(system).reconcile(seen -> Plan.withoutStatus()));
     }
 
@@ -39,7 +36,7 @@ class StatementsOnDataTest {
     void aKindWithoutAStatementIsRefusedWithBothChoices() {
         assertThatIllegalArgumentException()
                 .isThrownBy(
-                        () -> build(LatestRules.DEFAULTS, createSystem(QUEUE).keptIf(tenant -> true)))
+                        () -> build( createSystem(QUEUE).keptIf(tenant -> true)))
                 .withMessageContainingAll(
                         "the kind queue of example.com/broker",
                         "ExternalKind.of(\"queue\", Queue.class).holdsData()",
@@ -49,26 +46,17 @@ class StatementsOnDataTest {
     @Test
     void aSystemWithDataAndWithoutAStatementIsRefusedWithBothChoices() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsData())))
+                .isThrownBy(() -> build( createSystem(QUEUE.holdsData())))
                 .withMessageContainingAll(
                         "the deletion of a Tenant", "keptIf(resource -> true)", "keptIf(resource -> false)");
     }
 
     @Test
-    void theOrderOfTheCallsDoesNotGetAroundIt() {
-        Operator former = build(Defaults.V0_4, createSystem(QUEUE));
-
-        assertThatIllegalArgumentException().isThrownBy(() -> former.defaults(LatestRules.DEFAULTS));
-    }
-
-    @Test
-    void eitherChoiceIsAcceptedAndTheFormerRulesNeedNone() {
+    void eitherChoiceIsAccepted() {
         assertThatNoException().isThrownBy(() -> {
-            build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsNoData()));
-            build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsData()).keptIf(tenant -> true));
-            build(LatestRules.DEFAULTS, createSystem(QUEUE.holdsData()).keptIf(tenant -> false));
-            build(Defaults.V0_4, createSystem(QUEUE));
-            build(Defaults.V0_4, createSystem(QUEUE.holdsData()));
+            build( createSystem(QUEUE.holdsNoData()));
+            build( createSystem(QUEUE.holdsData()).keptIf(tenant -> true));
+            build( createSystem(QUEUE.holdsData()).keptIf(tenant -> false));
         });
     }
 

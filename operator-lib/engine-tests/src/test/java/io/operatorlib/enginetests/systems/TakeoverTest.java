@@ -9,7 +9,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
@@ -64,7 +64,7 @@ class TakeoverTest {
             var broker = ExternalSystem.of(RESOURCE, "example.com/broker", Meta::name)
                     .keptIf(topic -> false)
                     .kind(TOPIC, simulated.client(ports));
-            return LatestRules.operator("topics")
+            return Operator.named("topics")
                     .crd(Crd.hub(RESOURCE))
                     .controller(Controller.of(RESOURCE)
                             .manages(broker)

@@ -11,7 +11,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.Sim;
@@ -54,7 +54,7 @@ class ControllerTrapsIT {
         var server = ApiServer.create(scheduler);
         for (int i = 0; i < 2; i++) {
             var ports = OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler);
-            var running = LatestRules.operator("twice")
+            var running = Operator.named("twice")
                     .controller(Controller.of(MAPS).reconcile(seen -> Plan.withoutStatus()))
                     .start(ports);
             assertThat(TrapServer.comes(running::ready)).isTrue();
@@ -68,7 +68,7 @@ class ControllerTrapsIT {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var calls = new AtomicInteger();
-            cluster.operator(ports -> LatestRules.operator("ours")
+            cluster.operator(ports -> Operator.named("ours")
                     .controller(of(seen -> calls.incrementAndGet() < 5 ? nothing() : Plan.withoutStatus()))
                     .start(ports.environment()));
             map(cluster, "a");
@@ -86,7 +86,7 @@ class ControllerTrapsIT {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var times = new ArrayList<Duration>();
-            cluster.operator(ports -> LatestRules.operator("ours")
+            cluster.operator(ports -> Operator.named("ours")
                     .controller(of(seen -> {
                         times.add(sim.elapsed());
                         if (times.size() <= 5 || times.size() == 7) {
@@ -106,7 +106,7 @@ class ControllerTrapsIT {
     void t15_noThreadKeepsTheProgramAliveAfterAStop() throws InterruptedException {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         var scheduler = new RealScheduler();
-        var running = LatestRules.operator("ours")
+        var running = Operator.named("ours")
                 .controller(Controller.of(MAPS).reconcile(seen -> Plan.withoutStatus()))
                 .start(OperatorEnvironment.of(ApiServer.create(scheduler).as(Caller.ADMIN), scheduler));
         assertThat(TrapServer.comes(running::ready)).isTrue();
@@ -126,7 +126,7 @@ class ControllerTrapsIT {
             var running = new AtomicReference<RunningOperator>();
             var outage = new ApiFault.Partition();
             sim.begin(outage);
-            cluster.operator(ports -> running.set(LatestRules.operator("ours")
+            cluster.operator(ports -> running.set(Operator.named("ours")
                     .controller(of(seen -> {
                         calls.incrementAndGet();
                         return Plan.withoutStatus();
@@ -146,7 +146,7 @@ class ControllerTrapsIT {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var calls = new AtomicInteger();
-            cluster.operator(ports -> LatestRules.operator("ours")
+            cluster.operator(ports -> Operator.named("ours")
                     .controller(of(seen -> {
                         calls.incrementAndGet();
                         return Plan.withoutStatus();
@@ -166,7 +166,7 @@ class ControllerTrapsIT {
         var server = ApiServer.create(scheduler);
         var atWork = new AtomicInteger();
         var calls = new AtomicInteger();
-        var operator = LatestRules.operator("ours")
+        var operator = Operator.named("ours")
                 .controller(Controller.of(MAPS).reconcile(seen -> {
                     atWork.incrementAndGet();
                     calls.incrementAndGet();
@@ -192,7 +192,7 @@ class ControllerTrapsIT {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var told = new TreeSet<String>();
-            cluster.operator(ports -> LatestRules.operator("ours")
+            cluster.operator(ports -> Operator.named("ours")
                     .controller(of(seen -> {
                                 told.add(seen.meta().name());
                                 return Plan.withoutStatus();

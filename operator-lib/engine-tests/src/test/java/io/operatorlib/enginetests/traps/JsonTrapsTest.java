@@ -11,7 +11,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.PreserveUnknown;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
@@ -67,7 +67,7 @@ class JsonTrapsTest {
                     notes,
                     "{\"apiVersion\":\"demo.operatorlib.io/v1\",\"kind\":\"Note\",\"metadata\":{\"name\":\"n\"},"
                             + "\"spec\":{\"text\":\"a\",\"more\":{\"future\":1}}}");
-            cluster.operator(ports -> LatestRules.operator("noter")
+            cluster.operator(ports -> Operator.named("noter")
                     .controller(Controller.of(OLDER_NOTE)
                             .reconcile(seen -> Plan.of(new Status(1)))
                             .cleanup("demo.operatorlib.io/note", seen -> Plan.withoutStatus()))

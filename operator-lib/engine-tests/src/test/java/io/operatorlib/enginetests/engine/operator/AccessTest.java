@@ -17,7 +17,6 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
@@ -60,7 +59,7 @@ class AccessTest {
             });
 
     private static final Operator OPERATOR =
-            LatestRules.operator("greeter").crd(Crd.hub(World.GREETING)).controller(CONTROLLER);
+            Operator.named("greeter").crd(Crd.hub(World.GREETING)).controller(CONTROLLER);
 
     private static Map<?, ?> metadata(Object role) {
         return (Map<?, ?>) Objects.requireNonNull(((Map<?, ?>) role).get("metadata"));
@@ -188,7 +187,7 @@ class AccessTest {
 
     @Test
     void theLeaseAndTheWebhookServerNeedPermissionsInTheirOwnNamespacesOnly() {
-        var operator = LatestRules.operator("websites")
+        var operator = Operator.named("websites")
                 .leaderElection(LeaderElection.lease("websites").namespace("locks"))
                 .webhookServer(ConversionServer.behindService("websites")
                         .namespace("own")
@@ -235,7 +234,7 @@ class AccessTest {
                 .references(V1Secret.class, any -> Set.of())
                 .reconcile(seen -> Plan.withoutStatus());
 
-        assertThat(grants(LatestRules.operator("greeter").controller(controller).rbacManifests()))
+        assertThat(grants(Operator.named("greeter").controller(controller).rbacManifests()))
                 .filteredOn(grant -> grant.contains("secrets"))
                 .containsExactly("get secrets", "list secrets", "watch secrets");
     }
@@ -261,7 +260,7 @@ class AccessTest {
 
     @Test
     void bindAndEscalateAreExplainedButNotGranted() {
-        var operator = LatestRules.operator("greeter").controller(CONTROLLER.owns(V1RoleBinding.class));
+        var operator = Operator.named("greeter").controller(CONTROLLER.owns(V1RoleBinding.class));
 
         assertThat(operator.rbacManifests()).contains("\"bind\"", "\"escalate\"");
         assertThat(grants(operator)).noneMatch(grant -> grant.startsWith("bind") || grant.startsWith("escalate"));
@@ -270,7 +269,7 @@ class AccessTest {
 
     @Test
     void migrationAndEventsAboutClusterScopedResourcesReachBeyondTheWatchedNamespaces() {
-        var operator = LatestRules.operator("greeter")
+        var operator = Operator.named("greeter")
                 .namespaces(List.of("a"))
                 .crd(Crd.hub(Websites.V2).spoke(CrdVersion.of(Websites.V1)))
                 .controller(Controller.of(World.GREETING.clusterScoped()).reconcile(seen -> Plan.withoutStatus()));

@@ -11,7 +11,6 @@ import io.operatorlib.RunningOperator;
 import io.operatorlib.Schedulers;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.Scheduler;
@@ -54,7 +53,7 @@ class DeadThreadsTest {
                         throw e.getCause();
                     }
                 });
-        Operator operator = LatestRules.operator("greeter")
+        Operator operator = Operator.named("greeter")
                 .crd(Crd.hub(World.GREETING))
                 .controller(Controller.of(World.GREETING)
                         .polls(Integer.class, World.SOON, seen -> 1)

@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
-import io.operatorlib.internal.compat.Rules;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.DeletedCrds;
@@ -29,8 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class DryRunTest {
     record Ring(String bell) implements ExternalAction {}
@@ -39,7 +34,7 @@ class DryRunTest {
 
     private final List<ExternalAction> performed = new ArrayList<>();
 
-    private final Operator operator = LatestRules.operator("greeter")
+    private final Operator operator = Operator.named("greeter")
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)
                     .polls(Weather.class, Duration.ofSeconds(3), seen -> new Weather("blue"))
@@ -118,29 +113,27 @@ class DryRunTest {
         try (var world = new World()) {
             IntStream.range(0, 20).forEach(i -> world.greet("hello-" + i, "a"));
 
-            assertThat(runCommand(world, World.GREETING, LatestRules.DEFAULTS).lines())
+            assertThat(runCommand(world, World.GREETING).lines())
                     .filteredOn(line -> !line.startsWith(" "))
                     .hasSize(20)
                     .allMatch(line -> line.endsWith("/status"));
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"V0_3, false", "V0_4, true"})
-    void anIncompleteCommandFailsOnlyWithTheRulesOf04(Defaults defaults, boolean fails) {
+    @Test
+    void anIncompleteCommandFails() {
         try (var world = new World()) {
             var missing = Kind.of("example.com", "v1", "Missing", Weather.class, GreetingStatus.class);
 
-            String output = runCommand(world, missing, defaults);
+            String output = runCommand(world, missing);
 
             assertThat(output).contains("not everything was known in time");
-            assertThat(output.contains("IllegalStateException: the dry run is incomplete"))
-                    .isEqualTo(fails);
+            assertThat(output).contains("IllegalStateException: the dry run is incomplete");
         }
     }
 
     /** Returns the output and the exception of the argument {@code dry-run}. Each reconcile takes ten seconds. */
-    private static <S> String runCommand(World world, Kind<S, GreetingStatus> kind, Defaults defaults) {
+    private static <S> String runCommand(World world, Kind<S, GreetingStatus> kind) {
         var output = new StringBuilder();
         var crds = new CrdRegistration(
                 List.of(), "greeter", CrdPolicy.CHECK, crd -> crd, List.of(), List.of(), new DeletedCrds());
@@ -153,7 +146,7 @@ class DryRunTest {
                 null,
                 false,
                 Map.of(),
-                Rules.of(defaults),
+                
                 Objects::requireNonNull);
         world.sim.program(
                 "dry-run",

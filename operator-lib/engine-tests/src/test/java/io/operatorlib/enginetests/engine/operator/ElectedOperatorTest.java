@@ -8,7 +8,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -109,7 +109,7 @@ class ElectedOperatorTest {
         replicas.add(replica);
         replica.process = world.sim.process(name, () -> world.server.as(Caller.user(name, Caller.MASTERS)), ports -> {
             replica.scheduler = ports.scheduler();
-            replica.running = LatestRules.operator("greeter")
+            replica.running = Operator.named("greeter")
                     .controller(controller)
                     .leaderElection(election.identity(name))
                     .start(ports.environment().meterRegistry(replica.meters));

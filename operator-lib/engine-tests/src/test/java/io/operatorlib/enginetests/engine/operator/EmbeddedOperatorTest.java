@@ -16,7 +16,6 @@ import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Schedulers;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.testing.apiserver.ApiServer;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator in a program that has a {@code main}, an API client, threads and metrics of its own. */
 class EmbeddedOperatorTest {
-    private static final Operator OPERATOR = LatestRules.operator("greeter")
+    private static final Operator OPERATOR = Operator.named("greeter")
             .crd(Crd.hub(World.GREETING))
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)

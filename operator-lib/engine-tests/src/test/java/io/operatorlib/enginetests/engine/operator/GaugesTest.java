@@ -8,7 +8,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Measure;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -37,7 +37,7 @@ class GaugesTest {
     }
 
     private void start(World world) {
-        var operator = LatestRules.operator("greeter")
+        var operator = Operator.named("greeter")
                 .controller(Controller.of(World.GREETING)
                         .gauges(GaugesTest::measures)
                         .reconcile(seen -> Plan.of(new GreetingStatus(1))));

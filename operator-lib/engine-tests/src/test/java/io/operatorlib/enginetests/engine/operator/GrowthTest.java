@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.engine.caches.Caches;
@@ -57,7 +57,7 @@ class GrowthTest {
             return world.sim.process(
                     name,
                     () -> world.server.as(Caller.user("greeter", Caller.MASTERS)),
-                    ports -> LatestRules.operator("greeter")
+                    ports -> Operator.named("greeter")
                             .leaderElection(LeaderElection.lease("greeter"))
                             .controller(Controller.of(World.GREETING)
                                     .owns(V1ConfigMap.class)

@@ -7,7 +7,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.RealScheduler;
@@ -31,7 +31,7 @@ class LifecycleTest {
             var calls = new AtomicInteger();
             world.greet("hello", "a");
             // of the two kinds that are watched only one is served
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .controller(Controller.of(Kind.of(
                                     "not.served.io", "v1", "Nothing", World.GreetingSpec.class, GreetingStatus.class))
                             .reconcile(seen -> Plan.withoutStatus()))
@@ -80,7 +80,7 @@ class LifecycleTest {
         var before = Thread.getAllStackTraces().keySet();
         var scheduler = new RealScheduler();
         var server = ApiServer.create(scheduler);
-        var operator = LatestRules.operator("maps")
+        var operator = Operator.named("maps")
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
                         .reconcile(seen -> Plan.withoutStatus()));
         for (int round = 0; round < 2; round++) {
@@ -114,7 +114,7 @@ class LifecycleTest {
                 throw new NoSuchMethodError("okhttp3.Headers.iterator()");
             }
         };
-        var running = LatestRules.operator("maps")
+        var running = Operator.named("maps")
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
                         .reconcile(seen -> Plan.withoutStatus()))
                 .start(OperatorEnvironment.of(withOldLibrary, scheduler));

@@ -7,7 +7,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdRegistrar;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.RealScheduler;
@@ -63,7 +63,7 @@ class OperatorProcessIT {
         private Greeter() {}
 
         public static void main(String[] args) {
-            LatestRules.operator("greeter")
+            Operator.named("greeter")
                     .crd(Crd.hub(World.GREETING))
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)

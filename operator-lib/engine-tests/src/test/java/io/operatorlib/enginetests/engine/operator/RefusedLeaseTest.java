@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.leader.LeaderElection;
@@ -35,7 +35,7 @@ class RefusedLeaseTest {
 
     private RunningOperator start(String namespace) {
         world.greet("hello", "a");
-        world.start(LatestRules.operator("greeter")
+        world.start(Operator.named("greeter")
                 .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(1))))
                 .leaderElection(LeaderElection.lease("greeter").namespace(namespace)));
         world.sim.eventually(World.SOON, "it has started", () -> !world.running.isEmpty());

@@ -8,12 +8,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
-import io.operatorlib.Defaults;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
@@ -23,31 +21,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Outside a simulation, {@code Operator.start} says what it leaves out. Each start warns of rules that nobody has selected. */
+/** Outside a simulation, {@code Operator.start} says what it leaves out. */
 class StartWarningIT {
     @Test
     void startWarnsOnlyIfTheOperatorHasAPartThatItOmits() throws InterruptedException {
-        var plain = LatestRules.operator("warned")
+        var plain = Operator.named("warned")
                 .crd(Crd.hub(World.GREETING))
                 .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
         var withSource = plain.options(ControllerOptions.of(World.GREETING).eventSource(trigger -> {}));
 
         assertThat(startAndReadWarnings(plain)).isEmpty();
         assertThat(startAndReadWarnings(withSource)).singleElement().asString().contains("call serve()");
-    }
-
-    @Test
-    void onlyAnOperatorThatSelectsNoRulesIsToldToSelectThem() throws InterruptedException {
-        // selects no Defaults
-        var forgetful = Operator.named("warned")
-                .crd(Crd.hub(World.GREETING))
-                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
-
-        assertThat(startAndReadWarnings(forgetful))
-                .singleElement()
-                .asString()
-                .contains("add .defaults(Defaults." + LatestRules.DEFAULTS + ")");
-        assertThat(startAndReadWarnings(forgetful.defaults(Defaults.V0_2))).isEmpty();
     }
 
     private static List<String> startAndReadWarnings(Operator operator) throws InterruptedException {

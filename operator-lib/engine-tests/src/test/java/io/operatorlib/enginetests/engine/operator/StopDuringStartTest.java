@@ -10,7 +10,6 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.Scheduler;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An operator starts in a thread of its own, so a stop can arrive before all of its other threads exist. */
 @Timeout(120)
 class StopDuringStartTest {
-    private static final Operator OPERATOR = LatestRules.operator("greeter")
+    private static final Operator OPERATOR = Operator.named("greeter")
             .crd(Crd.hub(World.GREETING))
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)

@@ -9,7 +9,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.UntypedKind;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -60,7 +60,7 @@ class TakeOverTest {
     }
 
     private SimProcess start(String name, boolean elected) {
-        var operator = LatestRules.operator("greeter")
+        var operator = Operator.named("greeter")
                 .controller(Controller.of(World.GREETING)
                         .owns(V1ConfigMap.class)
                         .owns(NOT_INSTALLED)

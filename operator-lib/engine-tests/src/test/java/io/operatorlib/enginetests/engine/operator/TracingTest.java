@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.spi.Tracing;
@@ -22,7 +22,7 @@ class TracingTest {
     private World world(Tracing tracing) {
         var world = new World();
         world.start(
-                LatestRules.operator("greeter")
+                Operator.named("greeter")
                         .controller(Controller.of(World.GREETING)
                                 .owns(V1ConfigMap.class)
                                 .reconcile(seen -> {
@@ -68,7 +68,7 @@ class TracingTest {
     }
 
     private static void serveOneGreeting(Tracing ofOperator, Tracing ofEnvironment) {
-        var operator = LatestRules.operator("greeter")
+        var operator = Operator.named("greeter")
                 .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(0))))
                 .tracing(ofOperator)
                 .withoutHttpServer();

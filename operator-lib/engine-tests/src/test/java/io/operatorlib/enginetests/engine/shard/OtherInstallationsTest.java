@@ -9,7 +9,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Shard;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.SimProcess;
@@ -31,7 +30,7 @@ class OtherInstallationsTest {
     private static final String FINALIZER = "example.com/account";
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final LeaderElection LEASE = LeaderElection.lease("greeter");
-    private static final Operator PLAIN = LatestRules.operator("greeter").withoutHttpServer();
+    private static final Operator PLAIN = Operator.named("greeter").withoutHttpServer();
     private static final Operator ELECTED = PLAIN.leaderElection(LEASE.namespace("default"));
     private static final Operator INSTALLED = PLAIN.leaderElection(LEASE.namespace("kube-system"));
     private static final Operator SHARD = ELECTED.shard(Shard.named("rest").withLabels("!region"));

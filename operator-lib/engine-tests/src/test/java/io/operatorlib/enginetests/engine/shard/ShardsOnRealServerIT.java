@@ -12,7 +12,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Shard;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -47,7 +47,7 @@ class ShardsOnRealServerIT {
     private final List<RunningOperator> running = new ArrayList<>();
 
     private void start(KubeApi api, String name, String labels, String fields) {
-        running.add(LatestRules.operator("shops")
+        running.add(Operator.named("shops")
                 .crd(Crd.hub(SHOP).selectableFields(".spec.region"))
                 .shard(Shard.named(name).withLabels(labels).withFields(fields))
                 .controller(Controller.of(SHOP).owns(V1ConfigMap.class).reconcile(seen -> {

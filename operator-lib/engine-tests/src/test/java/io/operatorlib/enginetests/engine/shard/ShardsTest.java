@@ -16,7 +16,6 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Shard;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -93,7 +92,7 @@ class ShardsTest {
     private SimProcess start(String name, UnaryOperator<Operator> settings) {
         meters.put(name, new SimpleMeterRegistry());
         return world.sim.process(name, () -> world.server.as(Caller.user(name, Caller.MASTERS)), ports -> {
-            var operator = settings.apply(LatestRules.operator("greeter"))
+            var operator = settings.apply(Operator.named("greeter"))
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)
                             .polls(
@@ -358,7 +357,7 @@ class ShardsTest {
         world.greet("hello", "none");
         world.greet("far", "none");
         move("far", "tokyo");
-        world.start(LatestRules.operator("greeter")
+        world.start(Operator.named("greeter")
                 .shard(REST)
                 .controller(Controller.of(World.GREETING)
                         .watches(World.GREETING, (greeting, other) -> true)
@@ -411,7 +410,7 @@ class ShardsTest {
     }
 
     private static Operator idle() {
-        return LatestRules.operator("greeter")
+        return Operator.named("greeter")
                 .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
     }
 

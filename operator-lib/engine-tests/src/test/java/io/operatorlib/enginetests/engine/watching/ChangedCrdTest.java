@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -33,7 +31,7 @@ class ChangedCrdTest {
                     new GreetingStatus(requireNonNull(seen.spec().pages()).size())));
 
     private static Operator operator(CrdPolicy policy) {
-        return LatestRules.operator("greeter")
+        return Operator.named("greeter")
                 .crd(Crd.hub(World.GREETING))
                 .crdPolicy(policy)
                 .controller(PAGES);
@@ -177,8 +175,8 @@ class ChangedCrdTest {
         }
     }
 
-    private static void deleteCrdOfLeader(World world, Defaults rules) {
-        world.start(operator(CrdPolicy.APPLY).defaults(rules).leaderElection(LeaderElection.lease("greeter")));
+    private static void deleteCrdOfLeader(World world) {
+        world.start(operator(CrdPolicy.APPLY).leaderElection(LeaderElection.lease("greeter")));
         greet(world, "hello");
         assertCounted(world, 2);
         world.delete(NAME);
@@ -189,7 +187,7 @@ class ChangedCrdTest {
     @Test
     void aLeaderWaitsForHalfAMinuteBeforeItCreatesADeletedCrdAgain() {
         try (var world = new World()) {
-            deleteCrdOfLeader(world, LatestRules.DEFAULTS);
+            deleteCrdOfLeader(world);
             world.sim.pass(Duration.ofSeconds(29));
             assertThat(hasPages(world)).isFalse();
             assertThat(world.running.get(0).problems()).anyMatch(problem -> problem.contains("was deleted"));
@@ -223,7 +221,7 @@ class ChangedCrdTest {
     @Test
     void aLeaderGoesOnAtOnceWhenItsDeletedCrdIsAppliedAgain() {
         try (var world = new World()) {
-            deleteCrdOfLeader(world, LatestRules.DEFAULTS);
+            deleteCrdOfLeader(world);
             world.sim.pass(Duration.ofSeconds(5));
             world.post(
                     NAME.substring(0, NAME.lastIndexOf('/')),
@@ -232,14 +230,6 @@ class ChangedCrdTest {
                     Duration.ofSeconds(5),
                     "it is ready",
                     () -> world.running.get(0).ready());
-        }
-    }
-
-    @Test
-    void underTheRulesOf04ALeaderCreatesADeletedCrdAtOnce() {
-        try (var world = new World()) {
-            deleteCrdOfLeader(world, Defaults.V0_4);
-            world.sim.eventually(Duration.ofSeconds(5), "the CRD is there again", () -> hasPages(world));
         }
     }
 
@@ -266,7 +256,7 @@ class ChangedCrdTest {
         var kind = Kind.<CardSpec, Void>of("demo.operatorlib.io", "v1", "Card", CardSpec.class, Void.class);
         String path = "/apis/demo.operatorlib.io/v1/namespaces/default/cards/hello-card";
         try (var world = new World()) {
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .crd(Crd.hub(kind))
                     .crdPolicy(CrdPolicy.APPLY)
                     .controller(Controller.of(World.GREETING)

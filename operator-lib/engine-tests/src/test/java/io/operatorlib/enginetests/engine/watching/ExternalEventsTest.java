@@ -12,7 +12,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
@@ -35,7 +34,7 @@ class ExternalEventsTest {
     private static final Duration MOMENT = Duration.ofSeconds(5);
 
     private final AtomicInteger reconciles = new AtomicInteger();
-    private final Operator counting = LatestRules.operator("greeter")
+    private final Operator counting = Operator.named("greeter")
             .controller(Controller.of(World.GREETING).reconcile(seen -> {
                 reconciles.incrementAndGet();
                 return Plan.of(new World.GreetingStatus(1));

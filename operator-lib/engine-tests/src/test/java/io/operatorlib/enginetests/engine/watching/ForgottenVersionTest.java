@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import java.time.Duration;
@@ -21,7 +21,7 @@ class ForgottenVersionTest {
     @Test
     void theCrdIsNotReadWithoutAPause() {
         try (var world = new World()) {
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .crd(Crd.hub(World.GREETING))
                     .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(1)))));
             world.greet("hello", "one");

@@ -11,7 +11,6 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.plans.Workshop;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import java.time.Duration;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A reconciler learns when {@link io.operatorlib.Observed#unknown} changes, although none of its objects does. */
 class IncompleteObservationTest {
-    private static final Operator OPERATOR = LatestRules.operator("apps")
+    private static final Operator OPERATOR = Operator.named("apps")
             .crd(Crd.hub(APP))
             .controller(Controller.of(APP)
                     .watches(V1ConfigMap.class, IncompleteObservationTest::findTarget)

@@ -13,7 +13,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
@@ -89,7 +89,7 @@ class KindsOnClustersIT {
 
         Trial(KubeApi api) {
             client = new KubeClient(api);
-            operator = LatestRules.operator("shops")
+            operator = Operator.named("shops")
                     .crd(Crd.hub(SHOP))
                     .crd(Crd.hub(CARD))
                     .controller(Controller.of(SHOP).owns(CARD).owns(MONITOR).reconcile(KindsOnClustersIT::reconcile))

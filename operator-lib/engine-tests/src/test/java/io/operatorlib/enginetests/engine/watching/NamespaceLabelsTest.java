@@ -8,7 +8,6 @@ import io.operatorlib.Controller;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Caller;
@@ -22,7 +21,7 @@ class NamespaceLabelsTest {
     private static final Duration LONG = Duration.ofMinutes(30);
 
     private final AtomicInteger polls = new AtomicInteger();
-    private final Operator operator = LatestRules.operator("greeter")
+    private final Operator operator = Operator.named("greeter")
             .namespacesWithLabel("example.com/team", "web")
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)

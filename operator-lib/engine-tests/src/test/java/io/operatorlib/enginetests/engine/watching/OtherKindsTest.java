@@ -24,7 +24,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -212,7 +212,7 @@ class OtherKindsTest {
     void aClusterScopedKindIsRecognisedThoughItIsNotDeclaredSo() {
         try (var world = new World()) {
             world.post(CRDS, crd("monitoring.example.com", "v1beta1", "Redis", "redis", "Cluster"));
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .namespaces(List.of("default", "kube-system"))
                     .controller(Controller.of(World.GREETING)
                             .watches(MONITOR, (greeting, any) -> true)
@@ -231,7 +231,7 @@ class OtherKindsTest {
 
     @Test
     void theRbacManifestsCoverAllKinds() {
-        String roles = LatestRules.operator("greeter")
+        String roles = Operator.named("greeter")
                 .controller(Controller.of(World.GREETING)
                         .owns(CARD)
                         .owns(UntypedKind.of("monitoring.coreos.com/v1", "ServiceMonitor"))
@@ -257,7 +257,7 @@ class OtherKindsTest {
                 .owns(ModelKind.of(OtherKinds.Letter.class, "b.example.com/v1", "Card", "mail"))
                 .reconcile(seen -> Plan.withoutStatus());
 
-        assertThat(LatestRules.operator("greeter").controller(controller).rbacManifests())
+        assertThat(Operator.named("greeter").controller(controller).rbacManifests())
                 .contains("[redis]", "[mail]");
     }
 }

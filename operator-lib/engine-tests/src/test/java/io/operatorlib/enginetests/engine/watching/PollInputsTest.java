@@ -9,7 +9,7 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalStateSource;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -50,7 +50,7 @@ class PollInputsTest {
             Controller<GreetingSpec, GreetingStatus> controller,
             ExternalStateSource<GreetingSpec, GreetingStatus, String> source) {
         var options = ControllerOptions.of(World.GREETING);
-        world.start(LatestRules.operator("greeter")
+        world.start(Operator.named("greeter")
                 .controller(controller
                         .polls(Answer.class, RARELY, from -> {
                             polls.incrementAndGet();

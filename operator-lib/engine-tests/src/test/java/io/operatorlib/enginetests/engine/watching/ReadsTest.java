@@ -8,7 +8,7 @@ import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -212,7 +212,7 @@ class ReadsTest {
             site.secret("default/login", "one");
             site.world.greet("a", "login");
             site.world.start(
-                    LatestRules.operator("greeter").controller(measuring()),
+                    Operator.named("greeter").controller(measuring()),
                     ports -> OperatorEnvironment.of(new StrictClient(ports.kubeApi()), ports.scheduler()));
             site.pass();
 
@@ -227,7 +227,7 @@ class ReadsTest {
     @Test
     void withItsPrintedRolesTheOperatorPollsAndDoesNotKeepAskingForAWatch() {
         try (var site = new SecretsWorld(1)) {
-            var operator = LatestRules.operator("greeter").controller(measuring());
+            var operator = Operator.named("greeter").controller(measuring());
             RoleUse use = site.restrictTo(operator.rbacManifests());
             site.secret("default/login", "one");
             site.world.greet("a", "login");
@@ -244,7 +244,7 @@ class ReadsTest {
 
     @Test
     void theOperatorNeedsThePermissionToGetTheObjectsOnly() {
-        assertThat(LatestRules.operator("greeter")
+        assertThat(Operator.named("greeter")
                         .controller(reading(new ArrayList<>()))
                         .rbacManifests())
                 .contains("  resources: [secrets]\n  verbs: [get]\n");

@@ -9,7 +9,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;
@@ -118,7 +118,7 @@ class ReferencesOnRealServerIT {
         var events = new CopyOnWriteArrayList<String>();
         var key = new ResourceKey("default", name);
         secret(client, key, "1");
-        RunningOperator operator = LatestRules.operator("greeter")
+        RunningOperator operator = Operator.named("greeter")
                 .crd(Crd.hub(World.GREETING))
                 .controller(controller)
                 .start(OperatorEnvironment.of(new Recorder(api, events), scheduler));

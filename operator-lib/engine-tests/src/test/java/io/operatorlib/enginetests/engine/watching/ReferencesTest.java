@@ -22,7 +22,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -193,7 +193,7 @@ class ReferencesTest {
         world.greet("g0", "vault/a");
         world.greet("g1", "a");
         site.start(
-                LatestRules.operator("greeter").namespaces(List.of("default")).controller(Way.DECLARED.controller()));
+                Operator.named("greeter").namespaces(List.of("default")).controller(Way.DECLARED.controller()));
 
         assertShown(-1, 1);
         assertThat(site.reconciled("g0"))
@@ -208,7 +208,7 @@ class ReferencesTest {
         var forbidden = new ApiFault.Refuse(
                 request -> request.path().contains("/namespaces/vault/"), 403, "Forbidden", Duration.ZERO);
         world.sim.begin(forbidden);
-        site.start(LatestRules.operator("greeter")
+        site.start(Operator.named("greeter")
                 .namespaces(List.of("default", "vault"))
                 .skipForbiddenNamespaces()
                 .controller(Way.DECLARED.controller()));

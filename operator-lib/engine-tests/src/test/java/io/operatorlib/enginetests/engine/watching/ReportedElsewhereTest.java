@@ -10,7 +10,6 @@ import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.Selection;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -41,7 +40,7 @@ class ReportedElsewhereTest {
     }
 
     private static Operator operator(Kind<GreetingSpec, GreetingStatus> kind) {
-        return LatestRules.operator("greeter")
+        return Operator.named("greeter")
                 .crd(Crd.hub(kind))
                 .controller(Controller.of(kind)
                         .owns(Selection.of(V1ConfigMap.class).withLabel("app", "greeter"))
@@ -207,7 +206,7 @@ class ReportedElsewhereTest {
     @Test
     void aSelectionOfOneNamespaceIsWatchedThereAlsoOutsideTheOperatorsNamespaces() {
         var settings = Selection.of(V1ConfigMap.class).withField("metadata.namespace", "kube-system");
-        var operator = LatestRules.operator("greeter")
+        var operator = Operator.named("greeter")
                 .crd(Crd.hub(World.GREETING))
                 .namespaces(List.of("default"))
                 .controller(Controller.of(World.GREETING)

@@ -11,7 +11,6 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -128,7 +127,7 @@ final class SecretsWorld implements AutoCloseable {
     }
 
     void start(Controller<?, ?> controller) {
-        start(LatestRules.operator("greeter").controller(controller));
+        start(Operator.named("greeter").controller(controller));
     }
 
     void start(Operator operator) {

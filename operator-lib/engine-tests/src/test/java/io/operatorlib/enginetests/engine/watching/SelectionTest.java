@@ -10,7 +10,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -50,7 +50,7 @@ class SelectionTest {
             var meters = new SimpleMeterRegistry();
             world.sim.operator(
                     () -> world.server.as(Caller.user("greeter", Caller.MASTERS)),
-                    ports -> LatestRules.operator("greeter")
+                    ports -> Operator.named("greeter")
                             .controller(Controller.of(World.GREETING)
                                     .owns(Selection.of(V1ConfigMap.class).transform(Page.class, Page::of))
                                     .reconcile(seen -> Plan.of(new GreetingStatus(seen.owned(Page.class).stream()

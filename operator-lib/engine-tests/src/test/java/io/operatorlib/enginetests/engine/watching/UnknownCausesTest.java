@@ -9,7 +9,6 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.LatestRules;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -148,8 +147,7 @@ class UnknownCausesTest {
 
     @Test
     void aUnitTestGivesACauseOrGetsTheUsualOne() {
-        var builder = Observed.of(World.GREETING, "default", "hello", new GreetingSpec("a", List.of()))
-                .defaults(LatestRules.DEFAULTS);
+        var builder = Observed.of(World.GREETING, "default", "hello", new GreetingSpec("a", List.of()));
         assertThat(builder.build().whyUnknown(Answer.class)).contains(Cause.of(Cause.Type.NOT_POLLED));
 
         builder.externalState(Answer.class, ExternalState.unknown("slow"), Cause.of(Cause.Type.TIMEOUT));

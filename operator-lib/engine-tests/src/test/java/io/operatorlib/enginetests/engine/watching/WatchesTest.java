@@ -7,7 +7,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.enginetests.LatestRules;
+import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -104,7 +104,7 @@ class WatchesTest {
                 world.post("/api/v1/namespaces", "{'metadata':{'name':'" + namespace + "'}}");
             }
             var seen = new TreeSet<String>();
-            world.start(LatestRules.operator("greeter")
+            world.start(Operator.named("greeter")
                     .namespaces(List.of("first", "second"))
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)

@@ -118,7 +118,7 @@ interface PromotionCases {
         };
 
         assertThatThrownBy(() ->
-                        site().register(new CrdInternals(promoted).withUse(false, List.of(""), Optional.of(toHub))))
+                        site().register(new CrdInternals(promoted).withUse(false, Optional.of(toHub))))
                 .hasMessageContaining("keep v1");
 
         assertThat(converted)

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.reflect.Reflection;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
@@ -171,11 +170,18 @@ class SickServerTest {
     /** The limits are what release 0.5.0 reached with its fixed numbers of workers and polls. */
 @ParameterizedTest
 @CsvSource({"false, 20, false, 28", "false, 100, false, 32", "true, 20, false, 16", "true, 100, false, 16", "false, 40, true, 16", "true, 40, true, 8"})
-    void aBlockingClientHasNoMoreCallsOpen(boolean declaresServers, int count, boolean edits) {
-        int former = countOpenCalls(Defaults.V0_4, declaresServers, count, edits);
+    void aBlockingClientHasFewCallsOpen(boolean declaresServers, int count, boolean edits, int limit) {
+start(count, declaresServers);
+listingsOf("east").fallSick(Health.BLOCKS, ofSeconds(edits ? 45 : 100));
 
-        assertThat(countOpenCalls(Defaults.V0_6, declaresServers, count, edits))
-                .isLessThanOrEqualTo(former);
+for (int round = 0; round < 12; round++) {
+if (edits) {
+crowd.editAll();
+}
+crowd.pass(32);
+}
+
+assertThat(listingsOf("east").mostOpen).isBetween(1, limit);
     }
 
     @Test

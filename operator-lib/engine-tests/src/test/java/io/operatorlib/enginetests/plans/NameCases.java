@@ -125,8 +125,8 @@ interface NameCases {
                 .crdPolicy(CrdPolicy.CHECK));
 
         shop().await(
-                        "it names the variable",
-                        () -> waiting.problems().toString().contains("OPERATOR_LIB_COMPATIBILITY"));
+                        "it says what to change",
+                        () -> waiting.problems().toString().contains("@JsonAlias"));
         assertThat(waiting.ready()).isFalse();
     }
 

@@ -133,7 +133,7 @@ assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
         shop().declare("a", "TYPO");
         shop().declare("a", "late");
         assertThat(hasMap("a-old")).isTrue();
-        assertThat(shop().said("a", "Reconciled")).startsWith("False Waiting").contains("a-old", "a-late");
+        assertThat(shop().said("a", "Reconciled")).startsWith("False Waiting").contains("a-late is due");
 
         shop().declare("a", "new");
         assertThat(hasMap("a-old")).isFalse();

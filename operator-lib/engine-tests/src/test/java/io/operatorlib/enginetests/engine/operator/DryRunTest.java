@@ -147,7 +147,7 @@ class DryRunTest {
                 false,
                 Map.of(),
                 
-                Objects::requireNonNull);
+                io.operatorlib.internal.compat.Rules.ofProcess(), Objects::requireNonNull);
         world.sim.program(
                 "dry-run",
                 () -> world.server.as(Caller.ADMIN),

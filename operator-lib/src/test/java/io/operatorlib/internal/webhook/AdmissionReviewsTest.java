@@ -10,7 +10,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.admission.AdmissionRequest;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
-import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.internal.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import io.operatorlib.Installation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
-import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.Operator;

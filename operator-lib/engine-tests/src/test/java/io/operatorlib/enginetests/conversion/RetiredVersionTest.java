@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.operatorlib.Operator;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;

@@ -10,7 +10,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Rule;
-import io.operatorlib.crd.StorageMigration;
+import io.operatorlib.internal.engine.crds.migration.StorageMigration;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;

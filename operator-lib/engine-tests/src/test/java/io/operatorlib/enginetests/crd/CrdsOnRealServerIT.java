@@ -3,7 +3,7 @@ package io.operatorlib.enginetests.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;

@@ -8,7 +8,7 @@ import io.kubernetes.client.custom.Quantity;
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.ListMapKeys;
 import io.operatorlib.internal.json.Codec;

@@ -14,7 +14,7 @@ import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.Rule;
 import io.operatorlib.internal.json.Codec;

@@ -10,7 +10,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.ListMapKeys;
 import io.operatorlib.crd.MaxItems;

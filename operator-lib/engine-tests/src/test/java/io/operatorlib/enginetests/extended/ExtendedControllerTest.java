@@ -18,7 +18,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.Operator;
 import io.operatorlib.extended.ExtendedController;
 import io.operatorlib.internal.RealScheduler;

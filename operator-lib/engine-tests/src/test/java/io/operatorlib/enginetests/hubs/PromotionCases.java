@@ -14,7 +14,7 @@ import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdInternals;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;

@@ -1,5 +1,6 @@
 package io.operatorlib.conversion;
 
+import io.operatorlib.internal.webhook.ConversionReviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;

@@ -1,12 +1,12 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
-import static io.operatorlib.enginetests.rules.Apps.APP;
-import static io.operatorlib.enginetests.rules.Apps.controller;
-import static io.operatorlib.enginetests.rules.Apps.job;
-import static io.operatorlib.enginetests.rules.Apps.map;
-import static io.operatorlib.enginetests.rules.Apps.plan;
-import static io.operatorlib.enginetests.rules.Apps.pods;
-import static io.operatorlib.enginetests.rules.Apps.server;
+import static io.operatorlib.enginetests.statements.Apps.APP;
+import static io.operatorlib.enginetests.statements.Apps.controller;
+import static io.operatorlib.enginetests.statements.Apps.job;
+import static io.operatorlib.enginetests.statements.Apps.map;
+import static io.operatorlib.enginetests.statements.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.pods;
+import static io.operatorlib.enginetests.statements.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -16,8 +16,8 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
-import io.operatorlib.enginetests.rules.Apps.Call;
-import io.operatorlib.enginetests.rules.Apps.Spec;
+import io.operatorlib.enginetests.statements.Apps.Call;
+import io.operatorlib.enginetests.statements.Apps.Spec;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
 import org.junit.jupiter.params.provider.ValueSource;
-import static io.operatorlib.enginetests.rules.Apps.controller;
-import static io.operatorlib.enginetests.rules.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.controller;
+import static io.operatorlib.enginetests.statements.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;

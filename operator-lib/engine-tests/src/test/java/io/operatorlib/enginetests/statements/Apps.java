@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;

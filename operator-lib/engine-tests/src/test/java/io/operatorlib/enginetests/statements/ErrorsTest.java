@@ -1,4 +1,4 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,5 +1,7 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.crd;
 
+import io.operatorlib.crd.CrdPolicy;
+import io.operatorlib.crd.Crd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,17 +1,17 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
 import io.operatorlib.Pods;
 import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
-import static io.operatorlib.enginetests.rules.Apps.server;
-import static io.operatorlib.enginetests.rules.Apps.pods;
-import static io.operatorlib.enginetests.rules.Apps.claim;
-import static io.operatorlib.enginetests.rules.Apps.controller;
-import static io.operatorlib.enginetests.rules.Apps.login;
-import static io.operatorlib.enginetests.rules.Apps.map;
-import static io.operatorlib.enginetests.rules.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.server;
+import static io.operatorlib.enginetests.statements.Apps.pods;
+import static io.operatorlib.enginetests.statements.Apps.claim;
+import static io.operatorlib.enginetests.statements.Apps.controller;
+import static io.operatorlib.enginetests.statements.Apps.login;
+import static io.operatorlib.enginetests.statements.Apps.map;
+import static io.operatorlib.enginetests.statements.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -22,9 +22,9 @@ import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
-import io.operatorlib.enginetests.rules.Apps.Call;
-import io.operatorlib.enginetests.rules.Apps.Spec;
-import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.enginetests.statements.Apps.Call;
+import io.operatorlib.enginetests.statements.Apps.Spec;
+import io.operatorlib.enginetests.statements.Apps.Status;
 import io.operatorlib.internal.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,9 +1,9 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
-import static io.operatorlib.enginetests.rules.Apps.APP;
-import static io.operatorlib.enginetests.rules.Apps.controller;
-import static io.operatorlib.enginetests.rules.Apps.job;
-import static io.operatorlib.enginetests.rules.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.APP;
+import static io.operatorlib.enginetests.statements.Apps.controller;
+import static io.operatorlib.enginetests.statements.Apps.job;
+import static io.operatorlib.enginetests.statements.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -19,9 +19,9 @@ import io.operatorlib.ControllerOptions;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.rules.Apps.Call;
-import io.operatorlib.enginetests.rules.Apps.Spec;
-import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.enginetests.statements.Apps.Call;
+import io.operatorlib.enginetests.statements.Apps.Spec;
+import io.operatorlib.enginetests.statements.Apps.Status;
 import io.operatorlib.internal.engine.polls.PollMonitor;
 import java.io.IOException;
 import java.sql.SQLException;

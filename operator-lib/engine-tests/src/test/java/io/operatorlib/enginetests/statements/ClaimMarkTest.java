@@ -1,13 +1,13 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
-import static io.operatorlib.enginetests.rules.Apps.APP;
-import static io.operatorlib.enginetests.rules.Apps.FINALIZER;
-import static io.operatorlib.enginetests.rules.Apps.claim;
-import static io.operatorlib.enginetests.rules.Apps.controller;
-import static io.operatorlib.enginetests.rules.Apps.job;
-import static io.operatorlib.enginetests.rules.Apps.plainJob;
-import static io.operatorlib.enginetests.rules.Apps.plan;
-import static io.operatorlib.enginetests.rules.Apps.pods;
+import static io.operatorlib.enginetests.statements.Apps.APP;
+import static io.operatorlib.enginetests.statements.Apps.FINALIZER;
+import static io.operatorlib.enginetests.statements.Apps.claim;
+import static io.operatorlib.enginetests.statements.Apps.controller;
+import static io.operatorlib.enginetests.statements.Apps.job;
+import static io.operatorlib.enginetests.statements.Apps.plainJob;
+import static io.operatorlib.enginetests.statements.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -25,9 +25,9 @@ import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
-import io.operatorlib.enginetests.rules.Apps.Call;
-import io.operatorlib.enginetests.rules.Apps.Spec;
-import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.enginetests.statements.Apps.Call;
+import io.operatorlib.enginetests.statements.Apps.Spec;
+import io.operatorlib.enginetests.statements.Apps.Status;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;
 import java.util.List;

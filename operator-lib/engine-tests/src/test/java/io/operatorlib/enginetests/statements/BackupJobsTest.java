@@ -1,13 +1,13 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
-import static io.operatorlib.enginetests.rules.Apps.FINALIZER;
-import static io.operatorlib.enginetests.rules.Apps.claim;
-import static io.operatorlib.enginetests.rules.Apps.controller;
-import static io.operatorlib.enginetests.rules.Apps.job;
-import static io.operatorlib.enginetests.rules.Apps.map;
-import static io.operatorlib.enginetests.rules.Apps.plainJob;
-import static io.operatorlib.enginetests.rules.Apps.plan;
-import static io.operatorlib.enginetests.rules.Apps.server;
+import static io.operatorlib.enginetests.statements.Apps.FINALIZER;
+import static io.operatorlib.enginetests.statements.Apps.claim;
+import static io.operatorlib.enginetests.statements.Apps.controller;
+import static io.operatorlib.enginetests.statements.Apps.job;
+import static io.operatorlib.enginetests.statements.Apps.map;
+import static io.operatorlib.enginetests.statements.Apps.plainJob;
+import static io.operatorlib.enginetests.statements.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -17,8 +17,8 @@ import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Rollout;
-import io.operatorlib.enginetests.rules.Apps.Call;
-import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.enginetests.statements.Apps.Call;
+import io.operatorlib.enginetests.statements.Apps.Status;
 import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,11 +1,11 @@
-package io.operatorlib.enginetests.rules;
+package io.operatorlib.enginetests.statements;
 
-import static io.operatorlib.enginetests.rules.Apps.claim;
-import static io.operatorlib.enginetests.rules.Apps.job;
-import static io.operatorlib.enginetests.rules.Apps.login;
-import static io.operatorlib.enginetests.rules.Apps.map;
-import static io.operatorlib.enginetests.rules.Apps.plan;
-import static io.operatorlib.enginetests.rules.Apps.server;
+import static io.operatorlib.enginetests.statements.Apps.claim;
+import static io.operatorlib.enginetests.statements.Apps.job;
+import static io.operatorlib.enginetests.statements.Apps.login;
+import static io.operatorlib.enginetests.statements.Apps.map;
+import static io.operatorlib.enginetests.statements.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
@@ -15,9 +15,9 @@ import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
-import io.operatorlib.enginetests.rules.Apps.Call;
-import io.operatorlib.enginetests.rules.Apps.Spec;
-import io.operatorlib.enginetests.rules.Apps.Status;
+import io.operatorlib.enginetests.statements.Apps.Call;
+import io.operatorlib.enginetests.statements.Apps.Spec;
+import io.operatorlib.enginetests.statements.Apps.Status;
 import java.util.ArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;

@@ -1,4 +1,4 @@
-package io.operatorlib.crd;
+package io.operatorlib.internal.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -24,7 +24,7 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;

@@ -22,7 +22,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.Step;
+import io.operatorlib.internal.steps.Step;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.Operator;
 import io.operatorlib.enginetests.plans.Workshop;

@@ -18,7 +18,7 @@ import io.operatorlib.external.Comparison;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.external.ExternalSystem;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.formats.RememberedValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.access.CleanupAccess;
-import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.operatorlib.internal.engine.fields;
+package io.operatorlib.internal.fields;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -15,7 +15,7 @@ import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.DeletedCrds;
-import io.operatorlib.internal.engine.declarations.Declarations;
+import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;

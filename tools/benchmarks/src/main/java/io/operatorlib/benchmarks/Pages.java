@@ -2,7 +2,7 @@ package io.operatorlib.benchmarks;
 
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;

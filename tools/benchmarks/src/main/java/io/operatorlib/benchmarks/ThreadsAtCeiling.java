@@ -5,7 +5,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.json.Json;

@@ -6,11 +6,10 @@
   <artifactId>bug-catalogue</artifactId>
   <version>1</version>
 
-  <!-- The script "measure" sets kit.version, form and output. -->
+  <!-- The script "measure" sets kit.version and output. -->
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <form>current</form>
     <output>target</output>
   </properties>
 
@@ -83,11 +82,6 @@
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF</arg>
           </compilerArgs>
-          <!-- with all that these refer to; an earlier kit cannot compile a later form of the tests -->
-          <includes>
-            <include>catalogue/*.java</include>
-            <include>catalogue/${form}/*.java</include>
-          </includes>
         </configuration>
       </plugin>
       <plugin>

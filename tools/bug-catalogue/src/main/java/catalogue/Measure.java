@@ -21,23 +21,23 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 public final class Measure {
     private Measure() {}
 
-    /** Takes the folder for results, the form of the tests, the number of variants at a time, and the selection. */
+    /** Takes the folder for results, the number of variants at a time, and the selection. */
     public static void main(String[] args) {
         PrintStream console = System.out;
         try {
             var results = new Results(Files.createDirectories(Path.of(args[0])));
             var runs = new ArrayList<Callable<Void>>();
-            for (Variant variant : selectWithTwins(List.of(args).subList(3, args.length))) {
+            for (Variant variant : selectWithTwins(List.of(args).subList(2, args.length))) {
                 if (!results.has(variant)) {
                     runs.add(() -> {
-                        console.println(variant.name() + ": " + test(variant, args[1], results));
+                        console.println(variant.name() + ": " + test(variant, results));
                         return null;
                     });
                 }
             }
             System.setOut(new PrintStream(results.folder().resolve("output.log").toFile(), "UTF-8"));
             for (Future<Void> run :
-                    Executors.newFixedThreadPool(Integer.parseInt(args[2])).invokeAll(runs)) {
+                    Executors.newFixedThreadPool(Integer.parseInt(args[1])).invokeAll(runs)) {
                 run.get();
             }
             console.println(Score.describe(results));
@@ -62,8 +62,8 @@ public final class Measure {
                         .toList();
     }
 
-    private static String test(Variant variant, String form, Results results) throws IOException {
-        String tests = "catalogue." + form + (variant.framework().equals("josdk") ? ".JosdkTests" : ".LibraryTests");
+    private static String test(Variant variant, Results results) throws IOException {
+        String tests = "catalogue.tests." + (variant.framework().equals("josdk") ? "JosdkTests" : "LibraryTests");
         var request = LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClass(tests))
                 .configurationParameter(Variant.PARAMETER, variant.name())

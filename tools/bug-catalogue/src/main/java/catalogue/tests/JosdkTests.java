@@ -1,4 +1,4 @@
-package catalogue.current;
+package catalogue.tests;
 
 import catalogue.Variant;
 import catalogue.josdk.FakeBilling;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Today's first example of docs/crash-test/junit.md. */
+/** The first example of docs/crash-test/junit.md. */
 @ExtendWith(Variant.Resolver.class)
 class JosdkTests {
     @TestFactory

@@ -1,4 +1,4 @@
-package catalogue.basic;
+package catalogue.tests;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,44 +9,44 @@ import io.operatorlib.Observed;
 import io.operatorlib.testing.PlannedSteps;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.ChaosTest;
+import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import io.operatorlib.testing.upgrade.Upgrades;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tests of the archetype, without ready-made runs. The test of CRD revisions is left out, because no schema changes. */
+/** The tests of the archetype. The test of CRD revisions is left out, because no schema changes. */
 @ExtendWith(Variant.Resolver.class)
-public class LibraryTests {
+class LibraryTests {
     @Test
-    protected void plansTheChild(Variant variant) {
+    void plansTheChild(Variant variant) {
         assertTrue(plansChild(Subject.of(variant)));
     }
 
     @Test
-    protected void createsTheChild(Variant variant) {
+    void createsTheChild(Variant variant) {
         awaitChild(Subject.of(variant));
     }
 
-    @ChaosTest
-    protected void theChildFollowsTheSpecInTheEnd(Chaos chaos, Variant variant) {
-        var scenario = withEdits(variant, Subject.of(variant));
-        chaos.crashPoints(scenario).orThrow();
-        chaos.play(scenario);
+    @TestFactory
+    Stream<DynamicTest> itPassesAllChecks(Variant variant) {
+        return Checks.tests(withEdits(variant, Subject.of(variant)));
     }
 
     @Test
-    protected void anUpgradeDisruptsNothing(Variant variant, @TempDir Path releases) {
+    void anUpgradeDisruptsNothing(Variant variant, @TempDir Path releases) {
         Upgrades.record(scenario(variant, Subject.released(variant)), releases.resolve("1.0.yaml"));
         Upgrades.verify(scenario(variant, Subject.of(variant)), releases);
     }
 
-    protected static <S> ChaosScenario<SimCluster> withEdits(Variant variant, Subject<S, ?> subject) {
+    private static <S> ChaosScenario<SimCluster> withEdits(Variant variant, Subject<S, ?> subject) {
         return scenario(variant, subject)
                 .edit("change the field", subject.kind(), "hello", subject.edit())
                 .edit("change it back", subject.kind(), "hello", subject.revert())

@@ -10,6 +10,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.testing.internal.injection.CrashPoints;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.operatorlib.testing;
 
+import io.operatorlib.testing.internal.CrashPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

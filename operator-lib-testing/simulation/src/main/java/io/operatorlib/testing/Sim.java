@@ -3,6 +3,7 @@ package io.operatorlib.testing;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.internal.BlindSpot;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Kernel;
 import io.operatorlib.testing.internal.SimThreads;
@@ -254,7 +255,7 @@ public final class Sim implements AutoCloseable {
     }
 
     /**
-     * Excludes everything so far from {@link CrashPoints} and {@link MissedEvents}. For a scenario whose beginning is
+     * Excludes everything so far from the crash points and the missed events. For a scenario whose beginning is
      * tested by another scenario already.
      */
     public void startInjectionHere() {
@@ -262,7 +263,7 @@ public final class Sim implements AutoCloseable {
         watchEvents.beginHere();
     }
 
-    /** Excludes everything from now on from {@link CrashPoints} and {@link MissedEvents}, such as periodic work. */
+    /** Excludes everything from now on from the crash points and the missed events, such as periodic work. */
     public void endInjectionHere() {
         effects.endHere();
         watchEvents.endHere();
@@ -329,8 +330,8 @@ public final class Sim implements AutoCloseable {
     }
 
     /**
-     * Lets the simulation run for that much virtual time, in which the operator must not have any effect. If {@link
-     * MissedEvents} restarts the operator meanwhile, it may report its state anew, and then the time begins again.
+     * Lets the simulation run for that much virtual time, in which the operator must not have any effect. If a missed
+     * event restarts the operator meanwhile, it may report its state anew, and then the time begins again.
      *
      * @throws SimulationFailure if it has one
      */

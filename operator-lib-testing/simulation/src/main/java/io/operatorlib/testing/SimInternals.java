@@ -9,10 +9,14 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.Tracing;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.InjectionResults;
+import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Journal;
+import io.operatorlib.testing.internal.Scenario;
 import io.operatorlib.testing.internal.SecondEdits;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.Stages;
+import io.operatorlib.testing.internal.api.Effects;
+import io.operatorlib.testing.internal.api.WatchEventLog;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -77,9 +81,19 @@ public final class SimInternals {
             return sim.kernel.external();
         }
 
-        /** Like {@link MissedEvents#of(String, long, Scenario)}, with at most that many faults. */
-        public static FaultReport sampleMissedEvents(String name, int most, Scenario scenario) {
-            return MissedEvents.spread(name, most, scenario);
+        /** The runs of a scenario with one injection point each, of which every n-th is chosen. */
+        public static InjectionRuns createRuns(String name, long seed, int every, Scenario scenario) {
+            return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected);
+        }
+
+        /** The effects of the operator, at which it can crash. */
+        public static Effects effects(Sim sim) {
+            return sim.effects;
+        }
+
+        /** The watch events of the operator, which it can miss. */
+        public static WatchEventLog watchEvents(Sim sim) {
+            return sim.watchEvents;
         }
 
         /** The stages of the run. */

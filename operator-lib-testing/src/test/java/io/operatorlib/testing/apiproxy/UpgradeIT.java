@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
-import io.operatorlib.testing.apiserver.http.CertificateAuthority;
-import io.operatorlib.testing.apiserver.http.HttpExchange;
-import io.operatorlib.testing.apiserver.http.HttpsEndpoint;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.CertificateAuthority;
+import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
+import io.operatorlib.testing.apiserver.internal.http.HttpsEndpoint;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;

@@ -47,9 +47,9 @@ class ForbiddenCallsTest {
             type -> Stream.of(
                                     "io.operatorlib.internal.http",
                                     "io.operatorlib.internal.kube.config",
-                                    "io.operatorlib.testing.apiserver.http",
-                                    "io.operatorlib.testing.apiserver.http.internal",
-                                    "io.operatorlib.testing.cluster.process")
+                                    "io.operatorlib.testing.apiserver.internal.http",
+                                    "io.operatorlib.testing.apiserver.internal.http.streams",
+                                    "io.operatorlib.testing.cluster.internal.process")
                             .anyMatch(type.getPackageName()::equals)
                     || List.of(
                                     "io.operatorlib.internal.RealScheduler",
@@ -65,7 +65,7 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.testing.internal.process.Subprocess",
                                     "io.operatorlib.testing.apiproxy.Upstream",
                                     "io.operatorlib.testing.cluster.LocalClusterMain",
-                                    "io.operatorlib.testing.story.Teller")
+                                    "io.operatorlib.testing.internal.story.Teller")
                             .contains(outermost(type)));
 
     /** Programs, which may print to the terminal and end their process. */
@@ -74,10 +74,9 @@ class ForbiddenCallsTest {
             type -> List.of(
                             "io.operatorlib.internal.OperatorProcess",
                             "io.operatorlib.testing.CrdCheck",
-                            "io.operatorlib.testing.SkippedTests",
-                            "io.operatorlib.testing.apiproxy.ApiProxyMain",
+                            "io.operatorlib.testing.apiproxy.internal.ApiProxyMain",
                             "io.operatorlib.testing.cluster.LocalClusterMain",
-                            "io.operatorlib.testing.cluster.images.Httpd",
+                            "io.operatorlib.testing.cluster.internal.images.Httpd",
                             "io.operatorlib.testing.internal.local.CommandLines")
                     .contains(outermost(type)));
 

@@ -22,12 +22,10 @@ class InternalTypesTest {
     }
 
     @Test
-    void publicTypesOfTheSimulationThatUsersDoNotNeedAreMarked() {
+    void theBridgesBetweenThePackagesOfTheKitAreMarked() {
         assertThat(PUBLIC.stream().filter(InternalTypesTest::isInternal).map(JavaClass::getName))
                 .contains(
-                        "io.operatorlib.testing.CrashPair",
-                        "io.operatorlib.testing.Crashed",
-                        "io.operatorlib.testing.ForwardingWatch");
+                        "io.operatorlib.testing.SimInternals", "io.operatorlib.testing.apiserver.ApiServerInternals");
     }
 
     @Test

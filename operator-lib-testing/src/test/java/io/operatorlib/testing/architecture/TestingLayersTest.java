@@ -22,22 +22,26 @@ class TestingLayersTest {
     private static final String SIMULATION_INTERNALS = "io.operatorlib.testing.internal..";
     private static final String CORE = "io.operatorlib.testing.apiserver";
     private static final String CORE_INTERNALS = "io.operatorlib.testing.apiserver.internal..";
-    private static final String HTTP = "io.operatorlib.testing.apiserver.http..";
+    private static final String HTTP = "io.operatorlib.testing.apiserver.internal.http..";
     private static final String CLUSTER = "io.operatorlib.testing.cluster..";
-    private static final String PROCESS = "io.operatorlib.testing.cluster.process..";
+    private static final String PROCESS = "io.operatorlib.testing.cluster.internal.process..";
     private static final String RUNNER = "io.operatorlib.testing.internal.process";
     private static final String CONTRACT = "io.operatorlib.testing.contract..";
-    private static final String[] SCHEMAS = {CORE + ".schema", CORE + ".internal.(schema|cel|custom|builtin)"};
+    private static final String SCHEMAS = CORE + ".internal.(schema|cel|custom|builtin)";
 
     static List<ArchRule> rules() {
         return List.of(
                 independent(CORE, HTTP, CLUSTER, SIMULATION, CONTRACT)
                         .because("the core does not depend on its callers"),
-                independent(CORE_INTERNALS, HTTP, CLUSTER, SIMULATION, CONTRACT)
+                noClasses()
+                        .that(resideInAPackage(CORE_INTERNALS).and(not(resideInAPackage(HTTP))))
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(HTTP, CLUSTER, SIMULATION, CONTRACT)
                         .because("the core does not depend on its callers"),
                 noClasses()
                         .that()
-                        .resideInAnyPackage(SCHEMAS)
+                        .resideInAPackage(SCHEMAS)
                         .should()
                         .dependOnClassesThat()
                         .resideInAnyPackage(CORE, CORE + ".internal.(kinds|store|verbs)", HTTP, CLUSTER, SIMULATION)
@@ -57,16 +61,16 @@ class TestingLayersTest {
                         .because("the contract holds for any server"),
                 independent("io.operatorlib.testing.network", "io.operatorlib.testing..")
                         .because("a proxy forwards bytes of any protocol"),
-                independent("io.operatorlib.testing.apiproxy", CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
+                independent("io.operatorlib.testing.apiproxy..", CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
                         .because("a proxy works in front of any API server"),
-                independent("io.operatorlib.testing.cluster.kubelet..", CORE, HTTP, PROCESS, SIMULATION)
+                independent("io.operatorlib.testing.cluster.internal.(kubelet|runtime)", CORE, HTTP, PROCESS, SIMULATION)
                         .because("a kubelet is a client of any API server, on any runtime"),
                 independent(
-                                "io.operatorlib.testing.cluster.controllers..",
+                                "io.operatorlib.testing.cluster.internal.controllers",
                                 CORE,
                                 HTTP,
                                 PROCESS,
-                                "io.operatorlib.testing.cluster.kubelet..",
+                                "io.operatorlib.testing.cluster.internal.(kubelet|runtime)",
                                 SIMULATION)
                         .because("controllers are clients of any API server"),
                 independent(PROCESS, HTTP, "io.operatorlib.testing.cluster", SIMULATION)

@@ -6,7 +6,7 @@ import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.kube.ClientJavaKubeApi;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.Map;

@@ -3,16 +3,10 @@ package io.operatorlib.testing.contract;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
-import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.apiserver.Caller;
 
 class InProcessIngressTest extends IngressContract {
     private final ApiServer server = ApiServer.create(new RealScheduler());
-
-    InProcessIngressTest() {
-        server.makeStrict();
-        ApiServerInternals.checkIngressClasses(server);
-    }
 
     @Override
     KubeApi api() {

@@ -11,12 +11,11 @@ import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.kinds.Discovery;
 import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
+import io.operatorlib.testing.apiserver.internal.kinds.KubernetesRules;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.verbs.Rbac;
 import io.operatorlib.testing.apiserver.internal.verbs.Reply;
 import io.operatorlib.testing.apiserver.internal.verbs.Verbs;
-import io.operatorlib.testing.apiserver.schema.KubernetesRules;
-import io.operatorlib.testing.apiserver.schema.RuleBook;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,21 +47,16 @@ public final class ApiServer {
     private final Map<String, Subresource> subresources = new ConcurrentHashMap<>();
     private volatile @Nullable PodConnections connections;
 
-    private ApiServer(Scheduler scheduler, RuleBook rules) {
+    private ApiServer(Scheduler scheduler) {
         store = new Store(scheduler);
-        kinds = new Kinds(rules, () -> webhooks);
+        kinds = new Kinds(KubernetesRules.shared(), () -> webhooks);
         rbac = new Rbac(store);
         verbs = new Verbs(scheduler, store, kinds, rbac, () -> webhooks);
     }
 
     /** Creates a server with the namespaces and roles that every cluster has. */
     public static ApiServer create(Scheduler scheduler) {
-        return create(scheduler, KubernetesRules.shared());
-    }
-
-    /** Creates a server with a given rule book. Several servers can share one, which saves the time to load it. */
-    public static ApiServer create(Scheduler scheduler, RuleBook rules) {
-        var server = new ApiServer(scheduler, rules);
+        var server = new ApiServer(scheduler);
         InitialObjects.create(request -> server.handle(Caller.ADMIN, request));
         return server;
     }

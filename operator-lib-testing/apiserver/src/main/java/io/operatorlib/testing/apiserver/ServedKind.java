@@ -2,7 +2,7 @@ package io.operatorlib.testing.apiserver;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.internal.kinds.ObjectVersions;
-import io.operatorlib.testing.apiserver.schema.KindRules;
+import io.operatorlib.testing.apiserver.internal.schema.KindRules;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,12 +4,13 @@ import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.ApiFault;
+import io.operatorlib.testing.apiproxy.internal.ProxyKubeconfigs;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.PodConnections;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
-import io.operatorlib.testing.apiserver.http.CertificateAuthority;
-import io.operatorlib.testing.apiserver.http.HttpExchange;
-import io.operatorlib.testing.apiserver.http.HttpsEndpoint;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.CertificateAuthority;
+import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
+import io.operatorlib.testing.apiserver.internal.http.HttpsEndpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
@@ -48,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  * must not have compacted the revision. Rules see a protobuf body as ISO 8859-1 text, one character for each byte.
  */
 public final class ApiProxy implements AutoCloseable {
-    static final String USER = "through-proxy";
-
     private final Rules rules = new Rules();
     private final Scheduler scheduler = new RealScheduler();
     private final Upstream server;
@@ -98,7 +97,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** A kubeconfig for a program that is to act with the credentials that the proxy was given. */
     public String kubeconfig() {
-        return endpoint.kubeconfig(USER, List.of());
+        return endpoint.kubeconfig(ProxyKubeconfigs.USER, List.of());
     }
 
     /** A kubeconfig for a program that has its own token for the API server. */

@@ -8,7 +8,7 @@ import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
 import io.operatorlib.internal.kube.HttpWatch;
 import io.operatorlib.spi.ApiWatch;
-import io.operatorlib.testing.apiserver.http.HttpRequest;
+import io.operatorlib.testing.apiserver.internal.http.HttpRequest;
 import io.operatorlib.tls.Certificate;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,10 +8,10 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
-import io.operatorlib.testing.cluster.kubelet.AddressPool;
-import io.operatorlib.testing.cluster.kubelet.KubeletSettings;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
+import io.operatorlib.testing.cluster.internal.kubelet.KubeletSettings;
+import io.operatorlib.testing.cluster.internal.process.Folders;
+import io.operatorlib.testing.cluster.internal.runtime.AddressPool;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.network.TcpProxy;
 import java.io.IOException;
@@ -106,6 +106,7 @@ public final class LocalCluster implements AutoCloseable {
      * {@code sysctl net.ipv6.ip_nonlocal_bind=1}.
      *
      * @throws IllegalStateException if this machine cannot run pods, with what is missing in its message
+     * @hidden
      */
     public static LocalCluster start(LocalClusterOptions options, AddressPool.Range pods) {
         return start(options, Optional.of(pods), Optional.empty());

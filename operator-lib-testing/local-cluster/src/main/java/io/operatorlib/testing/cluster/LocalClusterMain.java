@@ -1,6 +1,6 @@
 package io.operatorlib.testing.cluster;
 
-import io.operatorlib.testing.cluster.images.Busybox;
+import io.operatorlib.testing.cluster.internal.images.Busybox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.internal.local.CommandLines;

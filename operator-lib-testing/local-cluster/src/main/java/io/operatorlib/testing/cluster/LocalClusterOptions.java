@@ -79,7 +79,7 @@ public record LocalClusterOptions(
 
     /**
      * Gives each volume no more room than its claim asked for: it is a file system of its own, in memory. It takes the
-     * right to mount one, which {@link io.operatorlib.testing.cluster.process.Disks#canBeSized} tells.
+     * right to mount one.
      */
     public LocalClusterOptions withSizedVolumes() {
         return new LocalClusterOptions(folder, images, port, backoff, maxBackoff, between, true);

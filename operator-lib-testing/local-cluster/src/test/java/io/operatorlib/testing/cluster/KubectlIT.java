@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
-import io.operatorlib.testing.cluster.images.Busybox;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
+import io.operatorlib.testing.cluster.internal.images.Busybox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import io.operatorlib.testing.contract.KubectlSession;
+import io.operatorlib.testing.internal.local.Kubectl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.internal.local.Kubectl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

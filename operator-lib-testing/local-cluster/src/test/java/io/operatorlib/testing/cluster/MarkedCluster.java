@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster;
 
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.testing.cluster.images.Busybox;
+import io.operatorlib.testing.cluster.internal.images.Busybox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Controller;
-import io.operatorlib.Defaults;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
@@ -45,15 +45,14 @@ final class Stores {
     private Stores() {}
 
     static ChaosScenario<SimCluster> scenario(Reconciler<Spec, Status> reconciler) {
-        return scenario(Defaults.V0_6, () -> reconciler);
+        return scenario(ControllerOptions.of(KIND), () -> reconciler);
     }
 
     /** The expectation is about the status only: the checks of the user actions must find the rest. */
-    static ChaosScenario<SimCluster> scenario(Defaults defaults, Supplier<Reconciler<Spec, Status>> atEachStart) {
+    static ChaosScenario<SimCluster> scenario(ControllerOptions options, Supplier<Reconciler<Spec, Status>> atEachStart) {
         return ChaosScenario.of(
                         "store",
                         ports -> Operator.named("stores")
-                                .defaults(defaults)
                                 .crd(Crd.hub(KIND))
                                 .controller(Controller.of(KIND)
                                         .owns(V1ConfigMap.class)
@@ -68,6 +67,7 @@ final class Stores {
                                                 seen -> Set.of(seen.meta().name() + "-settings"))
                                         .handles(Register.class, (action, seen, context) -> {})
                                         .reconcile(atEachStart.get()))
+                                .options(options)
                                 .start(ports.environment()))
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
                 .given(KIND, "books", new Spec("store:1", true, "sale"))
@@ -99,22 +99,35 @@ final class Stores {
     }
 
     static Plan<Status> withSearch(Observed<Spec, Status> seen) {
+        return seen.spec().search()
+                ? report(seen).apply(search(seen)).apply(fill(seen)).prune()
+                : report(seen).prune();
+    }
+
+    /** Its own record of the Job outlives the server that the Job has filled. */
+    static Plan<Status> withSearchFilledOnce(Observed<Spec, Status> seen) {
         if (!seen.spec().search()) {
             return report(seen).prune();
         }
-        var server = Resources.deployment(
-                seen.childMeta("search"),
-                Map.of("store", seen.meta().name()),
-                1,
-                new V1PodTemplateSpec().spec(podSpec(seen.spec().image())));
-        var fill = new V1Job()
-                .metadata(seen.childMeta("fill"))
-                .spec(new V1JobSpec()
-                        .template(new V1PodTemplateSpec().spec(podSpec("fill:1").restartPolicy("Never"))));
-        return report(seen)
-                .apply(Rollout.of(seen, server))
-                .apply(Rollout.of(seen, fill))
-                .prune();
+        var plan = report(seen).apply(search(seen));
+        return seen.remembered("filled").isPresent()
+                ? plan
+                : plan.applyAndWait(fill(seen)).remember("filled", "yes");
+    }
+
+    private static Rollout search(Observed<Spec, Status> seen) {
+        return Rollout.of(
+                seen,
+                Resources.deployment(
+                        seen.childMeta("search"),
+                        Map.of("store", seen.meta().name()),
+                        1,
+                        new V1PodTemplateSpec().spec(podSpec(seen.spec().image()))));
+    }
+
+    private static Rollout fill(Observed<Spec, Status> seen) {
+        var pod = new V1PodTemplateSpec().spec(podSpec("fill:1").restartPolicy("Never"));
+        return Rollout.of(seen, new V1Job().metadata(seen.childMeta("fill")).spec(new V1JobSpec().template(pod)));
     }
 
     static Rollout web(Observed<Spec, Status> seen) {

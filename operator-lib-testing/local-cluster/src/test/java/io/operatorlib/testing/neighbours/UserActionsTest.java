@@ -19,7 +19,7 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Condition;
-import io.operatorlib.Defaults;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Resources;
 import io.operatorlib.testing.SimCluster;
@@ -70,7 +70,7 @@ class UserActionsTest {
         assertFound(
                 UserAction.OFF_AND_ON,
                 "jobs.batch default/books-fill does not run again",
-                sound -> scenario(sound ? Defaults.V0_6 : Defaults.V0_2, () -> Stores::withSearch));
+                sound -> scenario(sound ? Stores::withSearch : Stores::withSearchFilledOnce));
     }
 
     @LargeOnly
@@ -250,11 +250,12 @@ class UserActionsTest {
 
     @Test
     void aCopyDoesItsOwnWorkOrAsks() {
+        var options = ControllerOptions.of(Stores.KIND);
         String table = assertFound(
                 UserAction.EXPORTED_COPY,
                 "the copy takes the work for the original as its own",
                 sound -> scenario(
-                        sound ? Defaults.V0_6 : Defaults.V0_2,
+                        sound ? options : options.keepsWhenRecreated("registered"),
                         () -> seen -> seen.remembered("registered").isPresent()
                                 ? report(seen)
                                 : report(seen).run(new Stores.Register(true)).remember("registered", "yes")));
@@ -267,7 +268,7 @@ class UserActionsTest {
         assertFound(
                 UserAction.OPERATOR_RESTART,
                 "changed configmaps default/books-settings",
-                sound -> scenario(Defaults.V0_6, () -> {
+                sound -> scenario(ControllerOptions.of(Stores.KIND), () -> {
                     String value = sound ? "fixed" : "start " + starts.incrementAndGet();
                     return seen -> report(seen).apply(settings(seen, value));
                 }));

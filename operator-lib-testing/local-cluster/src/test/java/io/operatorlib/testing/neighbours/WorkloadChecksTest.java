@@ -131,8 +131,7 @@ class WorkloadChecksTest {
                         cluster -> cluster.get(AGENT, "logs")
                                 .filter(agent -> new Status(true).equals(agent.status()))
                                 .isPresent());
-        Checks.V0_4
-                .tests(scenario, Chaos.of(1).every(5))
+        Checks.tests(scenario, Chaos.of(1).every(5))
                 .filter(test -> test.getDisplayName().equals(check))
                 .findFirst()
                 .orElseThrow()

@@ -24,7 +24,6 @@ import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimPorts;
 import io.operatorlib.testing.SimulatedKind;
 import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.testing.chaos.Checks;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,7 +94,7 @@ class CorrectShapesTest {
     void anotherJobWithTheSameContainerIsNoRetry() throws Throwable {
         var scenario = scenario(sim -> ports -> runTwoJobs()).given(APP, "b", new Spec("login"));
 
-        Shops.run(Checks.V0_6, "failedJobs", scenario);
+        Shops.run("failedJobs", scenario);
     }
 
     @Test
@@ -105,16 +104,14 @@ class CorrectShapesTest {
             return Plan.of(new Status(job.complete())).applyAndWait(job);
         });
 
-        Shops.run(
-                Checks.V0_6,
-                "failedJobs",
+        Shops.run("failedJobs",
                 scenario(sim -> ports -> operator(controller).options(PLAIN)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"missingReferences", "drift"})
     void theLibraryReportsMissingCredentialsAndLostDataOfAPlainStatus(String check) throws Throwable {
-        Shops.run(Checks.V0_6, check, scenario(sim -> {
+        Shops.run(check, scenario(sim -> {
             var queues = SimulatedKind.of(sim, QUEUE, new InMemoryObjects<>());
             return ports -> operator(Controller.of(APP)
                             .manages(ExternalSystem.of(APP, "example.com/broker", meta -> "east/" + meta.key())
@@ -137,12 +134,12 @@ class CorrectShapesTest {
                         .condition(Condition.of(
                                 "Authenticated", !seen.watched(V1Secret.class).isEmpty(), "Checked", "")));
 
-        Shops.run(Checks.V0_6, "missingReferences", scenario(sim -> ports -> operator(controller)));
+        Shops.run("missingReferences", scenario(sim -> ports -> operator(controller)));
     }
 
     @Test
     void anActionThatOnlyAsksAgainRepeatsNoWork() throws Throwable {
-        Shops.run(Checks.V0_6, "lostStatus", scenario(sim -> {
+        Shops.run("lostStatus", scenario(sim -> {
             var seeded = new HashSet<String>();
             return ports -> operator(Controller.of(APP)
                     .handles(Seed.class, (action, seen, context) -> {

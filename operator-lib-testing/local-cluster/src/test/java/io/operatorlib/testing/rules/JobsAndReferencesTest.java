@@ -9,17 +9,15 @@ import io.operatorlib.testing.rules.Forums.Bug;
 import io.operatorlib.testing.rules.Forums.Spec;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import testsupport.LargeOnly;
 
 /** {@link Checks#V0_6} finds bugs that {@link Checks#V0_5} misses, and that set keeps its results. */
 @LargeOnly
 class JobsAndReferencesTest {
-    private static final List<String> ADDED = List.of("missingReferences", "failedJobs", "deletedJobs");
+    private static final List<String> RULES = List.of("missingReferences", "failedJobs", "deletedJobs");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -35,36 +33,21 @@ class JobsAndReferencesTest {
             lostStatus        | UNSEEN_CALL_IN_STATUS      | Perform Greet[]  | does that work again
             """)
     void aRuleFindsItsBugUnlessThatIsDeclared(String rule, Bug bug, String subject, String harm) throws Throwable {
-        assertThatThrownBy(() -> Shops.run(Checks.V0_6, rule, Forums.scenario(bug)))
+        assertThatThrownBy(() -> Shops.run(rule, Forums.scenario(bug)))
                 .hasMessageContainingAll(
                         harm, "scenario.exempt(\"" + rule + "\", \"" + subject + "\", reason)", "'forum/" + rule + "/");
 
-        Shops.run(Checks.V0_6, rule, Forums.scenario(bug).exempt(rule, subject, "intended"));
+        Shops.run(rule, Forums.scenario(bug).exempt(rule, subject, "intended"));
     }
 
     @TestFactory
     List<DynamicTest> theCorrectOperatorPasses() {
         var scenario = Forums.scenario(Bug.NONE).edit("upgrade", FORUM, "a", spec -> new Spec("2", spec.secret()));
-        List<DynamicTest> tests = Checks.V0_6
-                .tests(scenario)
-                .filter(test -> ADDED.contains(test.getDisplayName())
+        List<DynamicTest> tests = Checks.tests(scenario)
+                .filter(test -> RULES.contains(test.getDisplayName())
                         || test.getDisplayName().equals("lostStatus"))
                 .toList();
-        assertThat(tests).hasSize(ADDED.size() + 1);
+        assertThat(tests).hasSize(RULES.size() + 1);
         return tests;
-    }
-
-    @Test
-    void theFormerSetLacksTheAddedRules() {
-        assertThat(Checks.V0_5.tests(Forums.scenario(Bug.NONE)))
-                .map(DynamicTest::getDisplayName)
-                .contains("lateReferences")
-                .doesNotContainAnyElementsOf(ADDED);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"COMMAND_IN_STATUS", "UNSEEN_CALL_IN_STATUS"})
-    void theFormerSetSeesNoActionBesideAnExternalCall(Bug bug) throws Throwable {
-        Shops.run(Checks.V0_5, "lostStatus", Forums.scenario(bug));
     }
 }

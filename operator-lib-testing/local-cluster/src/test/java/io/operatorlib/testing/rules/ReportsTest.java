@@ -103,16 +103,16 @@ class ReportsTest {
         var skipsApply = scenario(
                 seen -> seen.owned(V1StatefulSet.class).isEmpty() ? begin(seen).apply(buildServer(seen)) : begin(seen));
 
-        assertThatThrownBy(() -> Shops.run(Checks.V0_6, "mountedFiles", skipsApply))
+        assertThatThrownBy(() -> Shops.run("mountedFiles", skipsApply))
                 .hasMessageContaining("advice: the edit does not reach statefulsets.apps default/a-server")
                 .hasMessageNotContainingAny("contentHash", "SimulatedStorage");
-        assertThatThrownBy(() -> Shops.run(Checks.V0_6, "mountedFiles", Shops.scenario(Bug.NO_CONFIG_HASH)))
+        assertThatThrownBy(() -> Shops.run("mountedFiles", Shops.scenario(Bug.NO_CONFIG_HASH)))
                 .hasMessageContaining("advice: put Resources.contentHash");
     }
 
     @Test
     void anImmutableSelectorGetsNoAdviceOnClaims() {
-        assertThatThrownBy(() -> Shops.run(Checks.V0_6, "immutableFields", Shops.scenario(Bug.VERSION_IN_SELECTOR)))
+        assertThatThrownBy(() -> Shops.run("immutableFields", Shops.scenario(Bug.VERSION_IN_SELECTOR)))
                 .hasMessageContaining("field is immutable")
                 .hasMessageNotContaining("SimulatedStorage");
     }

@@ -60,7 +60,7 @@ class RulesTest {
     @CsvSource(delimiter = '|', textBlock = BUGS)
     void aRuleFindsItsBugDespiteAnotherExemption(String rule, Bug bug, String subject, String harm) {
         assertThatThrownBy(
-                        () -> Shops.run(Checks.V0_5, rule, Shops.scenario(bug).exempt(rule, "other*", "intended")))
+                        () -> Shops.run(rule, Shops.scenario(bug).exempt(rule, "other*", "intended")))
                 .hasMessageContainingAll(
                         harm, "scenario.exempt(\"" + rule + "\", \"" + subject + "\", reason)", "'shop/" + rule + "/");
     }
@@ -69,25 +69,25 @@ class RulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = BUGS)
     void thePrintedDeclarationLetsTheRulePass(String rule, Bug bug, String subject) throws Throwable {
-        Shops.run(Checks.V0_5, rule, Shops.scenario(bug).exempt(rule, subject, "intended"));
+        Shops.run(rule, Shops.scenario(bug).exempt(rule, subject, "intended"));
     }
 
     @TestFactory
     List<DynamicTest> theCorrectOperatorPassesEachRule() {
         List<DynamicTest> tests =
-                Checks.V0_5.tests(Shops.scenario(Bug.NONE)).limit(RULES.size()).toList();
+                Checks.tests(Shops.scenario(Bug.NONE)).limit(RULES.size()).toList();
         assertThat(tests).map(DynamicTest::getDisplayName).isEqualTo(RULES);
         return tests;
     }
 
     @Test
     void aBudgetMaySelectNoPodIfEachPodHasAnother() throws Throwable {
-        Shops.run(Checks.V0_5, "links", Shops.scenario(Bug.SPARE_BUDGET));
+        Shops.run("links", Shops.scenario(Bug.SPARE_BUDGET));
     }
 
     @Test
     void aReaderOfAnUnchangedKeyNeedsNoRestart() throws Throwable {
-        Shops.run(Checks.V0_5, "regeneratedSecrets", Shops.scenario(Bug.WORKER_READS_FIXED_KEY));
+        Shops.run("regeneratedSecrets", Shops.scenario(Bug.WORKER_READS_FIXED_KEY));
     }
 
     record Board(Map<String, String> notes) {}
@@ -105,14 +105,14 @@ class RulesTest {
                 .eventually(
                         "the board exists", cluster -> cluster.get(kind, "full").isPresent());
 
-        assertThatThrownBy(() -> Shops.run(Checks.V0_5, "ignoredFields", scenario))
+        assertThatThrownBy(() -> Shops.run("ignoredFields", scenario))
                 .hasMessageContaining("spec.notes.title changes nothing");
     }
 
     @Test
     void aRuleAlsoJudgesAnEditThatAnotherRuleHasRun() throws Throwable {
         List<DynamicTest> tests =
-                Checks.V0_5.tests(Shops.scenario(Bug.NO_CONFIG_HASH)).toList();
+                Checks.tests(Shops.scenario(Bug.NO_CONFIG_HASH)).toList();
         tests.get(RULES.indexOf("ignoredFields")).getExecutable().execute();
 
         assertThatThrownBy(tests.get(RULES.indexOf("mountedFiles")).getExecutable()::execute)
@@ -120,15 +120,8 @@ class RulesTest {
     }
 
     @Test
-    void theEarlierSetHasNoRule() {
-        assertThat(Checks.V0_4.tests(Shops.scenario(Bug.NONE)))
-                .map(DynamicTest::getDisplayName)
-                .doesNotContainAnyElementsOf(RULES);
-    }
-
-    @Test
     void aRuleCanBeSwitchedOff() {
-        assertThat(Checks.V0_5.tests(Shops.scenario(Bug.NONE).withoutCheck("links", "intended")))
+        assertThat(Checks.tests(Shops.scenario(Bug.NONE).withoutCheck("links", "intended")))
                 .map(DynamicTest::getDisplayName)
                 .contains("endpoints")
                 .doesNotContain("links");

@@ -98,8 +98,8 @@ final class Shops {
                 .controller(controller);
     }
 
-    static void run(Checks set, String check, ChaosScenario<?> scenario) throws Throwable {
-        set.tests(scenario)
+    static void run(String check, ChaosScenario<?> scenario) throws Throwable {
+        Checks.tests(scenario)
                 .filter(test -> test.getDisplayName().equals(check))
                 .findFirst()
                 .orElseThrow()

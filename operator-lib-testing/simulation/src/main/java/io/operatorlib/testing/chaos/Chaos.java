@@ -2,16 +2,16 @@ package io.operatorlib.testing.chaos;
 
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.Scheduler;
-import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
-import io.operatorlib.testing.MissedEvents;
-import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.chaos.FaultFreeRuns.Timing;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.RunningCheck;
+import io.operatorlib.testing.internal.Scenario;
+import io.operatorlib.testing.internal.injection.CrashPoints;
+import io.operatorlib.testing.internal.injection.MissedEvents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -195,7 +195,7 @@ public final class Chaos {
     }
 
     FaultReport sampleMissedEvents(ChaosScenario<?> scenario, int most) {
-        return addLimits(scenario, SimInternals.Unstable.sampleMissedEvents(scenario.name(), most, edits(scenario)));
+        return addLimits(scenario, MissedEvents.spread(scenario.name(), most, edits(scenario)));
     }
 
     private static FaultReport addLimits(ChaosScenario<?> scenario, FaultReport report) {

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.chaos;
 
 import com.google.common.base.CaseFormat;
-import io.operatorlib.testing.BlindSpot;
+import io.operatorlib.testing.internal.BlindSpot;
 import io.operatorlib.testing.internal.InjectionRuns;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,6 @@
 /**
- * Contract tests: whether an implementation of the Kubernetes API answers like a real kube-apiserver ({@link
- * io.operatorlib.testing.contract.KubeApiContract}), and whether the conversion between the versions of a custom resource
- * loses nothing ({@link io.operatorlib.testing.contract.ConversionContract}).
+ * {@link io.operatorlib.testing.contract.ConversionContract} tests that the conversion between the versions of a custom resource loses
+ * nothing. {@link io.operatorlib.testing.contract.KubeApiServerProcess} starts a real kube-apiserver for a test.
  */
 @NullMarked
 package io.operatorlib.testing.contract;

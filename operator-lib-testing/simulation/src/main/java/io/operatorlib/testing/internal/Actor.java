@@ -1,7 +1,6 @@
 package io.operatorlib.testing.internal;
 
 import io.operatorlib.internal.json.DroppedValues;
-import io.operatorlib.testing.Crashed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

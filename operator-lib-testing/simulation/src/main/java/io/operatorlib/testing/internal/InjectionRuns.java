@@ -1,10 +1,7 @@
 package io.operatorlib.testing.internal;
 
-import io.operatorlib.testing.BlindSpot;
-import io.operatorlib.testing.CrashPair;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InjectionPoint;
-import io.operatorlib.testing.Scenario;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;

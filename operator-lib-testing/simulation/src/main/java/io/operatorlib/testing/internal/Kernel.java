@@ -1,7 +1,6 @@
 package io.operatorlib.testing.internal;
 
 import io.operatorlib.internal.engine.attempt.FailureCauses;
-import io.operatorlib.testing.Crashed;
 import io.operatorlib.testing.SimulationFailure;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

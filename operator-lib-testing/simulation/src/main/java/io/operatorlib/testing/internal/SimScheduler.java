@@ -4,7 +4,6 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.spi.Scheduler;
-import io.operatorlib.testing.Crashed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal;
 
-import io.operatorlib.testing.BlindSpot;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.InjectionPoint;
 import java.util.ArrayList;

@@ -31,8 +31,7 @@ import testsupport.LargeOnly;
 /** Each check finds its planted bug, and passes the operator without that bug. */
 class ChecksTest {
     static void run(String check, ChaosScenario<?> scenario) throws Throwable {
-        Checks.V0_4
-                .tests(scenario, Chaos.of(20))
+        Checks.tests(scenario, Chaos.of(20))
                 .filter(test -> test.getDisplayName().equals(check))
                 .findFirst()
                 .orElseThrow()
@@ -76,13 +75,13 @@ class ChecksTest {
 
     @TestFactory
     Stream<DynamicTest> theCorrectOperatorPassesASample() {
-        return Checks.V0_4.tests(Topics.scenario(Bug.NONE), Chaos.of(1).every(20));
+        return Checks.tests(Topics.scenario(Bug.NONE), Chaos.of(1).every(20));
     }
 
     @LargeOnly
     @TestFactory
     Stream<DynamicTest> theCorrectOperatorPassesAllRuns() {
-        return Checks.V0_4.tests(
+        return Checks.tests(
                 Topics.scenario(Bug.NONE).edit("shrink", Topics.TOPIC, "a", spec -> new Topics.Spec(1)));
     }
 
@@ -117,7 +116,7 @@ class ChecksTest {
                                 .contains("dDE="))
                 .withoutCheck("renames", "a former topic stays");
 
-        assertThat(Checks.V0_4.tests(scenario).map(DynamicTest::getDisplayName))
+        assertThat(Checks.tests(scenario).map(DynamicTest::getDisplayName))
                 .containsExactly(
                         "lateReferences",
                         "deletedReferences",
@@ -153,13 +152,6 @@ class ChecksTest {
         assertThatThrownBy(() -> run(
                         "crashPoints", Topics.scenario(Bug.UNKNOWN_IS_REMOVED).ignoreEffects("heartbeat")))
                 .hasMessageContaining("something is left in an external system");
-    }
-
-    @Test
-    void aFurtherCheckDoesNotEnterTheSetOfARelease() {
-        assertThat(CheckName.values())
-                .as("V0_4 has all of these; give a further check a new set")
-                .hasSize(18);
     }
 
     @Test

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Plan;
-import io.operatorlib.testing.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.internal.injection.CrashPoints;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -19,7 +19,7 @@ class SettledEditsTest {
 
     @Test
     void aFaultIsFoundBeforeTheNextEditHidesIt() {
-        var chaos = Chaos.of(1).every(2).withSettledEdits();
+        var chaos = Chaos.of(1).every(2);
 
         assertThat(Shops.failureOf(() -> chaos.crashPoints(withCache(false)).orThrow()))
                 .contains("configmaps default/books-cache is missing");

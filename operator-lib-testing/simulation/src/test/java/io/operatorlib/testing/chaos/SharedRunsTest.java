@@ -70,7 +70,7 @@ class SharedRunsTest {
     void aReplayRunsOnlyItsCheck(String replay, String check) {
         System.setProperty(Chaos.REPLAY, replay);
         try {
-            assertThat(Checks.V0_4.tests(Topics.scenario(Bug.NONE)).map(DynamicTest::getDisplayName))
+            assertThat(Checks.tests(Topics.scenario(Bug.NONE)).map(DynamicTest::getDisplayName))
                     .containsExactly(check);
         } finally {
             System.clearProperty(Chaos.REPLAY);

@@ -3,7 +3,7 @@ package io.operatorlib.testing.apiserver.internal;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.schema.Cause;
+import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

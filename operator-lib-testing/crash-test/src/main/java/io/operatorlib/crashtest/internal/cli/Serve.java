@@ -3,7 +3,7 @@ package io.operatorlib.crashtest.internal.cli;
 import io.operatorlib.crashtest.internal.report.Escape;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -8,7 +8,7 @@ import io.operatorlib.crashtest.internal.scenario.JavaCode;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.internal.json.Durations;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import io.operatorlib.testing.internal.state.Snapshot;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.internal.json.Durations;
 import io.operatorlib.internal.kube.ApiException;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.state.Snapshot;
 import io.operatorlib.testing.internal.upgrade.Disruption;

@@ -2,7 +2,7 @@ package io.operatorlib.crashtest.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.cluster.Kubectl;
+import io.operatorlib.testing.internal.local.Kubectl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

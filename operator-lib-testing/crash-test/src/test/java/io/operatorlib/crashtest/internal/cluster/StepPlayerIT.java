@@ -9,7 +9,7 @@ import io.operatorlib.crashtest.internal.scenario.ScenarioReader;
 import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.crashtest.internal.scenario.YamlFiles;
 import io.operatorlib.testing.apiproxy.ApiProxy;
-import io.operatorlib.testing.cluster.Kubectl;
+import io.operatorlib.testing.internal.local.Kubectl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -20,7 +20,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.ApiFault;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;

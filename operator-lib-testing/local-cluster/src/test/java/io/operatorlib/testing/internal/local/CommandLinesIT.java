@@ -3,9 +3,9 @@ package io.operatorlib.testing.internal.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.RealScheduler;
-import io.operatorlib.testing.apiproxy.ApiProxyMain;
+import io.operatorlib.testing.apiproxy.internal.ApiProxyMain;
 import io.operatorlib.testing.apiserver.ApiServer;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import io.operatorlib.testing.cluster.LocalClusterMain;
 import io.operatorlib.testing.startup.ClassArchive;
 import java.io.IOException;

@@ -1,8 +1,7 @@
 package io.operatorlib.testing.internal.api;
 
 import io.operatorlib.spi.ApiWatch;
-import io.operatorlib.testing.BlindSpot;
-import io.operatorlib.testing.ForwardingWatch;
+import io.operatorlib.testing.internal.BlindSpot;
 import io.operatorlib.testing.internal.Kernel;
 import io.operatorlib.testing.internal.ProcessRun;
 import java.time.Duration;

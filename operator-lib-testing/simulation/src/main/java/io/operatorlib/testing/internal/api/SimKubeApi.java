@@ -5,7 +5,6 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.ForwardingWatch;
 import io.operatorlib.testing.internal.EventLog;
 import io.operatorlib.testing.internal.Kernel;
 import io.operatorlib.testing.internal.ProcessRun;

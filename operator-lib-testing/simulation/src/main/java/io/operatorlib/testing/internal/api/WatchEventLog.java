@@ -1,8 +1,8 @@
 package io.operatorlib.testing.internal.api;
 
 import io.operatorlib.testing.ApiFault;
-import io.operatorlib.testing.BlindSpot;
-import io.operatorlib.testing.Crashed;
+import io.operatorlib.testing.internal.BlindSpot;
+import io.operatorlib.testing.internal.Crashed;
 import io.operatorlib.testing.internal.Kernel;
 import io.operatorlib.testing.internal.ProcessRun;
 import java.time.Duration;

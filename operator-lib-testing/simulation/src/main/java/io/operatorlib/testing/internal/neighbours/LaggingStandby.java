@@ -2,9 +2,9 @@ package io.operatorlib.testing.internal.neighbours;
 
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.testing.ApiFault;
-import io.operatorlib.testing.ForwardingWatch;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.apiserver.Call;
+import io.operatorlib.testing.internal.api.ForwardingWatch;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.testing.MissedEvents;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.internal.injection.MissedEvents;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Formats;
 import io.operatorlib.testing.apiserver.internal.schema.Names;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.List;
 import java.util.function.BiConsumer;
 

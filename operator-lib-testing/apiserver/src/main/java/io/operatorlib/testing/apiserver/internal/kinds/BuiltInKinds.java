@@ -1,7 +1,7 @@
 package io.operatorlib.testing.apiserver.internal.kinds;
 
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.schema.RuleBook;
+import io.operatorlib.testing.apiserver.internal.schema.RuleBook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,6 @@
 package io.operatorlib.testing.apiserver.internal.schema;
 
 import com.google.gson.JsonElement;
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.Collection;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

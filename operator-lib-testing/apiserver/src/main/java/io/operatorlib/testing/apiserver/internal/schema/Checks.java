@@ -4,7 +4,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.apiserver.internal.Json;
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

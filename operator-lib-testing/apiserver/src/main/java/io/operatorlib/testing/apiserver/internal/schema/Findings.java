@@ -1,6 +1,5 @@
 package io.operatorlib.testing.apiserver.internal.schema;
 
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.ArrayList;
 import java.util.List;
 

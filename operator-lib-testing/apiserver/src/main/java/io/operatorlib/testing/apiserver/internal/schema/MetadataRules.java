@@ -5,7 +5,6 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.apiserver.internal.Json;
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

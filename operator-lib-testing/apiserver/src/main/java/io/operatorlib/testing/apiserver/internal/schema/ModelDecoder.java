@@ -6,7 +6,6 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.apiserver.internal.Json;
-import io.operatorlib.testing.apiserver.schema.Decoded;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;

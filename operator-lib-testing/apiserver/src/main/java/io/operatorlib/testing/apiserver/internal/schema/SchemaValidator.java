@@ -7,7 +7,6 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.schema.Schema.Limits;
 import io.operatorlib.testing.apiserver.internal.schema.Schema.Logic;
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,9 +7,9 @@ import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
+import io.operatorlib.testing.apiserver.internal.schema.Decoded;
 import io.operatorlib.testing.apiserver.internal.schema.ModelDecoder;
 import io.operatorlib.testing.apiserver.internal.schema.Schema;
-import io.operatorlib.testing.apiserver.schema.Decoded;
 import java.util.ArrayList;
 import java.util.List;
 

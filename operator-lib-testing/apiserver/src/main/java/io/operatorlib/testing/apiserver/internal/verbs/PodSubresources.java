@@ -11,9 +11,9 @@ import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
+import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.util.List;
 
 /** The pod subresources that the API server implements itself: eviction and binding. */

@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
-import io.operatorlib.testing.apiserver.schema.Cause;
+import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.Json;
-import io.operatorlib.testing.apiserver.schema.Cause;
+import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

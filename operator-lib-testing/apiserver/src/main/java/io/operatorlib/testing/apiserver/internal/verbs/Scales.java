@@ -10,7 +10,7 @@ import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.patch.JsonPatch;
 import io.operatorlib.testing.apiserver.internal.patch.MergePatch;
-import io.operatorlib.testing.apiserver.schema.Cause;
+import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

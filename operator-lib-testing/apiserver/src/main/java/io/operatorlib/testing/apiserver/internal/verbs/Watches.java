@@ -5,10 +5,10 @@ import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.internal.ApiError;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
+import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.store.Selector;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.WatchStream;
-import io.operatorlib.testing.apiserver.schema.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
 

@@ -1,8 +1,0 @@
-/**
- * {@link io.operatorlib.testing.apiserver.http.ApiServerHttps} serves the in-memory API server to kubectl and any other
- * Kubernetes client.
- */
-@NullMarked
-package io.operatorlib.testing.apiserver.http;
-
-import org.jspecify.annotations.NullMarked;

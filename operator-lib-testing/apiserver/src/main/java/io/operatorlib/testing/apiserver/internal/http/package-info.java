@@ -1,0 +1,8 @@
+/**
+ * {@link io.operatorlib.testing.apiserver.internal.http.ApiServerHttps} serves the in-memory API server to kubectl and any other
+ * Kubernetes client.
+ */
+@NullMarked
+package io.operatorlib.testing.apiserver.internal.http;
+
+import org.jspecify.annotations.NullMarked;

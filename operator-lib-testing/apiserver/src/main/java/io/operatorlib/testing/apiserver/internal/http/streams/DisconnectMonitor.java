@@ -1,0 +1,57 @@
+package io.operatorlib.testing.apiserver.internal.http.streams;
+
+import io.operatorlib.spi.ApiResponse;
+import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Closes the source of an endless reply when its client has disconnected.
+ */
+public final class DisconnectMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(DisconnectMonitor.class);
+
+    /** The delay until a disconnect is noticed. */
+    private static final long LOOK_MILLIS = 300;
+
+    private final Thread thread;
+    private volatile boolean over;
+
+    private DisconnectMonitor(HttpExchange exchange, ApiResponse response) {
+        this.thread = new Thread(() -> look(exchange, response), "apiserver-client-watch");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    public static DisconnectMonitor over(HttpExchange exchange, ApiResponse response) {
+        return new DisconnectMonitor(exchange, response);
+    }
+
+    private void look(HttpExchange exchange, ApiResponse response) {
+        try {
+            while (!over) {
+                if (exchange.clientGone()) {
+                    response.close();
+                    return;
+                }
+                Thread.sleep(LOOK_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            LOG.debug("closing failed reason={}", e.toString());
+        }
+    }
+
+    @Override
+    public void close() {
+        over = true;
+        thread.interrupt();
+        try {
+            // the thread reads from the connection, which must be free for the next request
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

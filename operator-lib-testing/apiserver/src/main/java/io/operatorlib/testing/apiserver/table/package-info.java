@@ -1,8 +1,0 @@
-/**
- * Tables of objects, as {@code kubectl get} prints them. The columns of built-in kinds are defined here; those of
- * custom kinds come from {@code additionalPrinterColumns}.
- */
-@NullMarked
-package io.operatorlib.testing.apiserver.table;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Helpers for demos of an operator at a terminal. */
-@NullMarked
-package io.operatorlib.testing.story;
-
-import org.jspecify.annotations.NullMarked;

@@ -8,7 +8,7 @@ import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import io.operatorlib.testing.cluster.internal.images.Busybox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
-import io.operatorlib.testing.contract.KubectlSession;
+import testsupport.KubectlSession;
 import io.operatorlib.testing.internal.local.Kubectl;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.kubernetes.client.openapi.models.V1Namespace;
 import io.operatorlib.OperatorInternals;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionInternals;
-import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;

@@ -3,7 +3,7 @@ package io.operatorlib.spring.test;
 import io.operatorlib.Operator;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.admission.AdmissionWebhook;
-import io.operatorlib.conversion.ConversionReviews;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdInternals;
-import io.operatorlib.crd.CrdRegistrar;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.SchemaRevision;
 import io.operatorlib.internal.log.Loggers;

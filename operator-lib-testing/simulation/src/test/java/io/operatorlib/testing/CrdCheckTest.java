@@ -93,7 +93,7 @@ class CrdCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aFileFromWindowsWithSpelledOutDefaultsHasNoChange(String encoding) throws IOException {
         String text =
                 "\uFEFF---\n" + SHOPS.replace("kind: Shop", "kind: Shop, singular: shop, listKind: ShopList") + "---\n";

@@ -135,19 +135,19 @@ class InstalledOperatorTest {
     }
 
     @Test
-    void aMisspelledFieldIsRefusedUnlessItIsInAJsonText(@TempDir Path folder) throws IOException {
+    void aMisspelledFieldIsRefusedInYamlInJsonAndInAFile(@TempDir Path folder) throws IOException {
         String yaml = "apiVersion: example.com/v1\nkind: Note\nmetadata: {name: a}\nspec: {text: hello, autor: me}";
         var scenario = ChaosScenario.ofOperator(
                         "notes", () -> operator(servers().get(0)))
                 .quietFor(Duration.ofSeconds(10))
                 .eventually("reconciled", cluster -> isReconciled(cluster, "a"));
         var chaos = Chaos.of(1).faults(0).over(Duration.ofMinutes(1)).into(folder);
+        String json = "{apiVersion:'example.com/v1',kind:Note,metadata:{name:a},spec:{text:hello,autor:me}}";
 
         for (var strict :
-                List.of(scenario.given(yaml), scenario.given(Files.writeString(folder.resolve("a.yaml"), yaml)))) {
+                List.of(scenario.given(yaml), scenario.given(json), scenario.given(Files.writeString(folder.resolve("a.yaml"), yaml)))) {
             assertThatThrownBy(() -> chaos.play(strict)).hasMessageContainingAll("unknown field", "spec.autor");
         }
-        chaos.play(
-                scenario.given("{apiVersion:'example.com/v1',kind:Note,metadata:{name:a},spec:{text:hello,autor:me}}"));
+        chaos.play(scenario.given(json.replace(",autor:me", "")));
     }
 }

@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.internal.Json;
-import io.operatorlib.testing.apiserver.schema.FieldSchema;
+import io.operatorlib.testing.apiserver.internal.schema.FieldSchema;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

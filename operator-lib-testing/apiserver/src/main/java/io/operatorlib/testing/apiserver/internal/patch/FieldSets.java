@@ -3,7 +3,7 @@ package io.operatorlib.testing.apiserver.internal.patch;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.schema.FieldSchema;
+import io.operatorlib.testing.apiserver.internal.schema.FieldSchema;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,7 +1,6 @@
 package io.operatorlib.testing.apiserver.internal.schema;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.schema.FieldSchema;
 import java.util.List;
 
 /**

@@ -2,7 +2,6 @@ package io.operatorlib.testing.apiserver.internal.schema;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
-import io.operatorlib.testing.apiserver.schema.FieldSchema;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;

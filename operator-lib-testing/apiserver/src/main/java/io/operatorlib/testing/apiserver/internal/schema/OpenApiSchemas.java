@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.schema.FieldSchema.PatchStrategy;
+import io.operatorlib.testing.apiserver.internal.schema.FieldSchema.PatchStrategy;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

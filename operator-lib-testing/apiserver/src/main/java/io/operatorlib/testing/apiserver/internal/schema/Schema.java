@@ -2,7 +2,6 @@ package io.operatorlib.testing.apiserver.internal.schema;
 
 import com.google.gson.JsonElement;
 import com.google.re2j.Pattern;
-import io.operatorlib.testing.apiserver.schema.FieldSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

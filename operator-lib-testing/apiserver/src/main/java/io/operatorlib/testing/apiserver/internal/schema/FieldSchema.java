@@ -1,4 +1,4 @@
-package io.operatorlib.testing.apiserver.schema;
+package io.operatorlib.testing.apiserver.internal.schema;
 
 import com.google.gson.JsonElement;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.internal;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.fields.FieldTakeover;
+import io.operatorlib.internal.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import java.nio.charset.StandardCharsets;

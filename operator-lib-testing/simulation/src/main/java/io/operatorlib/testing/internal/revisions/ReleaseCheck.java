@@ -7,7 +7,7 @@ import io.operatorlib.crd.CrdChange;
 import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;

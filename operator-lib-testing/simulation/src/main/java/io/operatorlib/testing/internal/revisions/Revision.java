@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.SchemaRevision;
+import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.schema.OtherNameRules;
 import io.operatorlib.internal.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;

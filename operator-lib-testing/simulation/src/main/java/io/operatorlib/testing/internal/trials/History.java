@@ -2,7 +2,7 @@ package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.declarations.SecretNeed;
+import io.operatorlib.internal.declarations.SecretNeed;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;

@@ -2,7 +2,7 @@ package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.Remembered;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.Sim;

@@ -1,9 +1,9 @@
 package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.fields.FieldTakeover;
+import io.operatorlib.internal.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.testing.SimInternals;
 import java.util.List;
 import java.util.Map;

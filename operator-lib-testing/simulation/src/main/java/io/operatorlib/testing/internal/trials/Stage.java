@@ -2,7 +2,7 @@ package io.operatorlib.testing.internal.trials;
 
 import com.google.common.collect.Comparators;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.engine.fields.FieldTakeover;
+import io.operatorlib.internal.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.Sim;

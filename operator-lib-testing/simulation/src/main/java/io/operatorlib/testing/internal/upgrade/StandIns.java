@@ -6,7 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.internal.engine.fields.FieldTakeover;
+import io.operatorlib.internal.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.webhook.AdmissionPhase;

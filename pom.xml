@@ -87,9 +87,6 @@
     <resources-plugin.version>3.3.1</resources-plugin.version>
     <surefire.version>3.6.1</surefire.version>
 
-    <!-- public packages that only connect the test modules; tools/site leaves them out, too -->
-    <javadoc.plumbing>*.apiserver.schema:*.apiserver.table:*.cluster.controllers:*.cluster.images:*.cluster.kubelet:*.testing.story</javadoc.plumbing>
-
     <!-- a library sets the name that its jar has on the module path -->
     <module.name/>
 
@@ -627,7 +624,7 @@
                 </goals>
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
-                  <excludePackageNames>*.internal:*.internal.*:${javadoc.plumbing}</excludePackageNames>
+                  <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
                   <doclint>all,-missing</doclint>
                   <detectOfflineLinks>false</detectOfflineLinks>
                   <notimestamp>true</notimestamp>

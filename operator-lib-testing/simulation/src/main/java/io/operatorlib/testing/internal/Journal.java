@@ -1,7 +1,7 @@
 package io.operatorlib.testing.internal;
 
-import io.operatorlib.internal.engine.attempt.FailureCauses;
-import io.operatorlib.internal.engine.markers.RecordChanges;
+import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepName;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
  * excerpt. The journal is no part of the {@link EventLog}, and does not influence the run.
  */
 public final class Journal {
+    /** The beginning of the name of a step that runs an external action. */
+    static final String ACTION = StepName.ofAction("").text();
+
     /** Entries before a fault: the plan that it interrupted. */
     private static final int BEFORE = 4;
 
@@ -107,7 +110,7 @@ public final class Journal {
 
     /** An action that reads a simulated system would also write to it, so only its effects count. */
     public void addRead(Actor actor) {
-        if (actor.step.startsWith(FailureCauses.PERFORM)) {
+        if (actor.step.startsWith(ACTION)) {
             calls.remove(running.remove(actor.resource));
         }
     }
@@ -118,9 +121,9 @@ public final class Journal {
 
     void addStep(String step, String resource) {
         running.remove(resource);
-        if (step.startsWith(FailureCauses.PERFORM)) {
+        if (step.startsWith(ACTION)) {
             actions.add(step);
-            if (!step.equals(FailureCauses.PERFORM + RecordChanges.NAME)) {
+            if (!step.equals(ACTION + Step.RecordExternal.WORK)) {
                 var action = new Entry(0, Type.EXTERNAL, shorten(step));
                 running.put(resource, action);
                 calls.add(action);

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal;
 
-import io.operatorlib.internal.engine.attempt.FailureCauses;
 import io.operatorlib.testing.SimulationFailure;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -136,7 +135,7 @@ public final class Kernel {
      * assertion of a test.
      */
     void judge(String where, Throwable thrown) {
-        if (thrown instanceof Error && where.startsWith(FailureCauses.PERFORM)) {
+        if (thrown instanceof Error && where.startsWith(Journal.ACTION)) {
             checks.fail(Invariants.NO_UNCAUGHT_EXCEPTION, "uncaught exception in " + where + ": " + thrown, thrown);
         } else if (BugExceptions.isOne(thrown)) {
             escaped.add(where + " threw " + thrown + BugExceptions.place(thrown));

@@ -2,10 +2,12 @@ package io.operatorlib.testing.internal;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Outcome;
-import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.json.DroppedValues.Dropped;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.steps.StepFailure;
+import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +47,7 @@ public final class OperatorErrors {
     }
 
     void addStep(String step) {
-        if (step.equals(Failure.PLAN)) {
+        if (step.equals(StepName.PLAN.text())) {
             reconciles++;
         }
     }
@@ -102,10 +104,11 @@ public final class OperatorErrors {
 
     /** Whether the operator has declared that a resource of this kind is ready although the rollout of this workload fails. */
     public boolean isReadyDespite(String kind, JsonObject workload) {
-        String step = "Apply " + Json.text(workload, "kind") + " "
-                + Json.key(workload).name();
+        var step = new StepName(
+                StepName.Type.APPLY, Json.text(workload, "kind"), Json.key(workload).name());
+        var failure = new StepFailure(step, Outcome.Cause.OTHER, "RolloutFailed", "no pod is ready", /* alone= */ true);
         return harmless.getOrDefault(kind, failed -> false)
-                .test(new Outcome.Failed(step, "RolloutFailed", "no pod is ready", SimScheduler.BEGINNING, 1));
+                .test(ValueInternals.toOutcome(failure, SimScheduler.BEGINNING, 1));
     }
 
     public boolean hasException() {

@@ -100,7 +100,7 @@ public final class SimInstallation {
 
     private boolean isEdited(JsonObject review) {
         return operator.admission().stream()
-                .anyMatch(webhook -> AdmissionInternals.editorOf(webhook).isPresent()
+                .anyMatch(webhook -> AdmissionInternals.settingsOf(webhook).editor().isPresent()
                         && webhook.kind().kind().equals(Json.text(review, "request", "kind", "kind")));
     }
 

@@ -44,7 +44,7 @@ class GateScriptsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"MemberE2E, e2e, integration", "QueueIT, integration, e2e"})
+    @CsvSource({"MemberE2E, e2e, integration", "CacheIT, integration, e2e"})
     void aRunDeletesOnlyItsOwnEarlierSummary(String arguments, String own, String other) throws IOException {
         String prefix = "operator-lib/target/failsafe-reports/failsafe-summary-";
         checkout.write(prefix + own + ".xml", "failed");

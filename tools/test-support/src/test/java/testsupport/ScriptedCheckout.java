@@ -22,7 +22,7 @@ final class ScriptedCheckout {
             #!/usr/bin/env bash
             echo "${0##*/} $*" >> target/calls
             [[ "${0##*/} $*" != *"${FAILING:-no call}"* ]] || { echo '[ERROR] as the test asks'; exit 1; }
-            for module in operator-lib/QueueTest operator-lib/QueueIT etcd-operator/MemberE2E; do
+            for module in operator-lib/QueueTest operator-lib/CacheIT etcd-operator/MemberE2E; do
               mkdir -p "${module%/*}/target/surefire-reports"
               report=${module%/*}/target/surefire-reports/TEST-p.${module#*/}.xml
               printf '<testcase name="works">\\n%s\\n' "${OUTCOME:-}" > "target/report-$$"
@@ -48,7 +48,7 @@ final class ScriptedCheckout {
         for (String test : List.of(
                 "operator-lib/QueueTest",
                 "operator-lib/LayersTest",
-                "operator-lib/QueueIT",
+                "operator-lib/CacheIT",
                 "etcd-operator/MemberTest",
                 "etcd-operator/MemberE2E")) {
             write(test.replace("/", "/src/test/java/p/") + ".java", "    void works() {}\n    void helps() {}\n");

@@ -3,7 +3,7 @@ package io.operatorlib.benchmarks;
 import io.operatorlib.crashtest.CrashTests;
 import io.operatorlib.crashtest.internal.cli.CrashTest;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.leader.LeaderElection;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;

@@ -11,7 +11,7 @@ import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

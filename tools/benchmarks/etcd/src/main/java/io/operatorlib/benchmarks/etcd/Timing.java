@@ -1,6 +1,6 @@
 package io.operatorlib.benchmarks.etcd;
 
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.time.Duration;
 
 /** Waits and elapsed times of the measurements. */

@@ -3,7 +3,7 @@ package io.operatorlib.benchmarks.etcd;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.Upgrade;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

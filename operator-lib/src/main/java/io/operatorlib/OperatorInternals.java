@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class OperatorInternals {
     private final ImmutableOperatorParts parts;
 

@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class AdmissionInternals {
     private AdmissionInternals() {}
 

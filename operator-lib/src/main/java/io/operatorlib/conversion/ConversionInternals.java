@@ -8,7 +8,7 @@ import io.operatorlib.internal.InternalApi;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class ConversionInternals {
     private ConversionInternals() {}
 

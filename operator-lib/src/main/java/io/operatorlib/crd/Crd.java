@@ -87,7 +87,7 @@ public final class Crd {
      * <p>The file states the versions, names, columns, rules and defaults, so the methods that set those throw an
      * {@link IllegalStateException}.
      *
-     * @param resource a file in UTF-8, UTF-16 or UTF-32, usually on the class path; its other documents are ignored
+     * @param resource a file in UTF-8, or in UTF-16 with a byte order mark, usually on the class path; its other documents are ignored
      * @param hub the kind at the file's storage version
      * @throws IllegalArgumentException if the file is missing or malformed, or has no CRD that stores this kind
      */

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public record CrdInternals(Crd crd) {
     /** What the author can do about the changes for which the start would refuse to replace an installed CRD. */
     public String advise(String installed) {

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a public type outside the {@code internal} packages that is not meant for users: it is public only because other
- * packages of this project use it. Existing programs that use it keep working; new ones should not. The tag
+ * packages of this project use it. Any release may change it. The tag
  * {@code @hidden} in its comment keeps it out of the Javadoc.
  */
 @Documented

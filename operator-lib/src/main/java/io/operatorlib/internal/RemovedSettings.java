@@ -13,7 +13,8 @@ public final class RemovedSettings {
     private static final String JAVA_NAMES = """
             . With this value, your classes were written under their Java names, whatever Jackson's annotations said. \
             To keep those names, change the classes of your specs, statuses and other stored values first: \
-            replace each @JsonProperty("name") by @JsonAlias("name"), and remove @JsonIgnore, @JsonIgnoreProperties, @JsonInclude and @JsonValue""";
+            replace each @JsonProperty("name") by @JsonAlias("name"), and remove @JsonIgnore, @JsonIgnoreProperties and @JsonInclude. \
+            In an enum, replace @JsonValue by a @JsonAlias on each constant""";
 
     private RemovedSettings() {}
 

@@ -34,7 +34,7 @@ class ShopChaosTest {
                         cluster -> cluster.get(SHOP, "a")
                                 .filter(shop -> new Shop.Status(shop.spec().currency()).equals(shop.status()))
                                 .isPresent());
-        return Checks.V0_6.tests(scenario);
+        return Checks.tests(scenario);
     }
     // endregion
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class MetadataGuard implements TypeAdapterFactory {
     @Override
     public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {

@@ -20,7 +20,7 @@ import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class OperatorFeature implements Feature {
     /** The methods that the library looks for in a model: in that of a kind, and in that of a condition. */
     private static final Set<String> MODEL_GETTERS = Set.of("getSpec", "getStatus", "getType");

@@ -59,12 +59,19 @@ class OperatorApplicationTest {
                 "--output=" + file,
                 "--pages.image=pages:1.0",
                 "--operatorlib.name=pages",
-                "--operatorlib.defaults=V0_6",
                 "--operatorlib.leader-election=true");
 
         assertThat(file)
                 .content()
                 .contains("pages:1.0", "replicas: 2", "OPERATORLIB_HTTPPORT", "containerPort: 9440", "emptyDir: {}");
+    }
+
+    @Test
+    void aCommandRefusesThePropertyThatSelectedRules() {
+        assertThatThrownBy(() -> OperatorApplication.run(
+                        Application.class, "crds", "--operatorlib.name=pages", "--operatorlib.defaults=V0_4"))
+                .rootCause()
+                .hasMessageContainingAll("operatorlib.defaults", "CHANGELOG.md");
     }
 
     @Test

@@ -2,10 +2,6 @@ package io.operatorlib.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -27,9 +23,9 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -83,57 +79,39 @@ class OperatorAutoConfigurationTest {
         }
     }
 
-    private final ApplicationContextRunner withoutDefaults = new ApplicationContextRunner()
+    private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withConfiguration(
                     AutoConfigurations.of(OperatorAutoConfiguration.class, OperatorHealthAutoConfiguration.class));
-    private final ApplicationContextRunner runner = withoutDefaults.withPropertyValues("operatorlib.defaults=V0_6");
 
-    @Test
-    @SuppressWarnings("deprecation") // a finalizer in the form of 0.2
-    void newerDefaultsApplyOnlyIfThePropertySelectsThem() {
-        var withoutCleanup =
-                Controller.of(PAGE).finalizer("example.com/page").reconcile("second", seen -> Plan.withoutStatus());
-        var application = withoutDefaults
-                .withUserConfiguration(Application.class)
-                .withBean("second", Controller.class, () -> withoutCleanup)
-                .withPropertyValues("spring.application.name=pages");
-
-        application.run(context -> assertThat(context).hasNotFailed());
-        application
-                .withPropertyValues("operatorlib.defaults=V0_3")
-                .run(context -> assertThat(context).getFailure().hasMessageContaining("a finalizer without a cleanup"));
+    @ParameterizedTest
+    @ValueSource(strings = {"operatorlib.defaults=V0_6", "operator-lib.defaults=v0_4", "operatorLib.Defaults=V0_2"})
+    void thePropertyThatSelectedRulesFailsTheStartInEachSpelling(String property) {
+        assertRefusesTheProperty(runner.withPropertyValues(property));
     }
 
     @Test
-    void onlyAnApplicationWithoutThePropertyIsToldToSetIt() {
-        var application = withoutDefaults
-                .withUserConfiguration(Application.class)
-                .withPropertyValues("spring.application.name=undecided");
-        var warnings = new CopyOnWriteArrayList<String>();
-        var appender = new AppenderBase<ILoggingEvent>() {
-            @Override
-            protected void append(ILoggingEvent event) {
-                if (event.getFormattedMessage().matches("no Defaults .* operator=undecided .*")) {
-                    warnings.add(event.getFormattedMessage());
-                }
-            }
-        };
-        var logger = (Logger) LoggerFactory.getLogger(Operator.class);
-        logger.setLevel(Level.WARN);
-        logger.addAppender(appender);
-        appender.start();
-        try {
-            application
-                    .withPropertyValues("operatorlib.defaults=V0_2")
-                    .run(context -> assertThat(context).hasNotFailed());
-            assertThat(warnings).isEmpty();
+    void thePropertyThatSelectedRulesIsAlsoFoundInTheEnvironment() {
+        var variables = new SystemEnvironmentPropertySource(
+                "pod-systemEnvironment", Map.<String, Object>of("OPERATORLIB_DEFAULTS", "V0_6"));
 
-            application.run(context -> assertThat(context).hasNotFailed());
-            assertThat(warnings).singleElement().asString().contains("set operatorlib.defaults=V0_6");
-        } finally {
-            logger.detachAppender(appender);
-            logger.setLevel(null);
-        }
+        assertRefusesTheProperty(runner.withInitializer(
+                context -> context.getEnvironment().getPropertySources().addFirst(variables)));
+    }
+
+    @Test
+    void thePropertyThatSelectedRulesAlsoFailsAnApplicationWithItsOwnOperator() {
+        assertRefusesTheProperty(runner.withBean(Operator.class, () -> Operator.named("pages"))
+                .withPropertyValues("operatorlib.defaults=V0_6"));
+    }
+
+    private static void assertRefusesTheProperty(ApplicationContextRunner application) {
+        application
+                .withUserConfiguration(Application.class)
+                .withPropertyValues("spring.application.name=pages")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageContainingAll("operatorlib.defaults", "CHANGELOG.md", "remove the property"));
     }
 
     @Test

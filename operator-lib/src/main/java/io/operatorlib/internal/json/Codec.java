@@ -101,11 +101,11 @@ public final class Codec {
                 .setExclusionStrategies(new BeanNaming())
                 .setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE)
                 .registerTypeAdapter(byte[].class, Adapters.base64())
-                .registerTypeAdapter(OffsetDateTime.class, Adapters.text(Times::parse, Adapters::micros))
+                .registerTypeAdapter(OffsetDateTime.class, Adapters.text(OffsetDateTime::parse, Adapters::micros))
                 .registerTypeAdapter(
                         Instant.class,
                         Adapters.<Instant>text(
-                                text -> Times.parse(text).toInstant(),
+                                text -> OffsetDateTime.parse(text).toInstant(),
                                 time -> Adapters.micros(time.atOffset(ZoneOffset.UTC))))
                 .registerTypeAdapter(LocalDate.class, Adapters.text(LocalDate::parse, LocalDate::toString))
                 .registerTypeAdapter(Duration.class, Adapters.text(Durations::parse, Durations::format))
@@ -329,7 +329,7 @@ public final class Codec {
 
     private static @Nullable Instant time(JsonObject meta, String name) {
         String text = Json.text(meta, name);
-        return text.isEmpty() ? null : Times.parse(text).toInstant();
+        return text.isEmpty() ? null : OffsetDateTime.parse(text).toInstant();
     }
 
     /** Writes a value as a tree. */

@@ -63,7 +63,6 @@ public final class PodRequests {
         body.add("arguments", Json.array(command.arguments()));
         body.addProperty("input", command.input());
         body.addProperty("limit", Limit.COMMAND.name());
-
         return ApiRequest.of(method, PODS.path(command.pod(), "exec"))
                 .with("container", command.container())
                 .with("command", command.arguments().get(0))

@@ -132,10 +132,10 @@ public final class FencedKubeApi implements KubeApi {
                     present.holder() + " does not lead any more: " + request + " was not sent");
         }
         ApiRequest inTime = request.notAfter(until.getAsLong());
-        if (!PodRequests.isCommand(request)) {
-            return withServerTimeout(left.compareTo(request.deadline()) < 0 ? inTime.within(left) : inTime);
+        if (PodRequests.isCommand(request)) {
+            return inTime;
         }
-        return inTime;
+        return withServerTimeout(left.compareTo(request.deadline()) < 0 ? inTime.within(left) : inTime);
     }
 
     private static ApiRequest withServerTimeout(ApiRequest request) {

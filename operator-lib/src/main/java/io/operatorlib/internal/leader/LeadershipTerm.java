@@ -14,7 +14,6 @@ final class LeadershipTerm implements Leadership {
     private volatile boolean closed;
 
     LeadershipTerm(Scheduler scheduler, long term, String holder, long validUntil) {
-
         this.scheduler = scheduler;
         this.term = term;
         this.holder = holder;

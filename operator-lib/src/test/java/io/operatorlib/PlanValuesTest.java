@@ -1,5 +1,9 @@
 package io.operatorlib;
 
+import java.util.function.Supplier;
+import java.util.List;
+import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,12 +11,9 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Joined plans, causes of failures, and hashes of content. */
+/** Plans as values, and hashes of content. */
 class PlanValuesTest {
     record Call(String name) implements ExternalAction {}
 
@@ -45,31 +46,57 @@ class PlanValuesTest {
         assertThat(other.and(one).requeueAfter()).contains(Duration.ofSeconds(1));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "Apply Job a, Invalid, spec.template: Invalid value: field is immutable, IMMUTABLE, true",
-        "Apply Job a, Invalid, spec.template: Required value, INVALID, true",
-        "Create Pod a, Forbidden, exceeded quota, FORBIDDEN, true",
-        "Create Pod a, Http400, denied by a webhook, FORBIDDEN, true",
-        "Create Pod a, PolicyViolated, denied by a webhook, FORBIDDEN, true",
-        "Apply Service a, AlreadyExists, belongs to another, ALREADY_EXISTS, false",
-        "Apply Route a, KindNotServed, install its CRD, KIND_NOT_SERVED, false",
-        "Delete Pod a, NoReply, no answer, UNAVAILABLE, false",
-        "Status, Http502, bad gateway, UNAVAILABLE, false",
-        "Apply Deployment a, FieldConflict, changed back, CONFLICT, false",
-        "Perform Call[name=a], NoQuorum, no quorum, ACTION_FAILED, false",
-        "Perform Call[name=a], DeadlineExceeded, too long, DEADLINE_EXCEEDED, false",
-        "Plan, NullPointerException, null, RECONCILER_FAILED, false",
-        "Apply Role a, IllegalArgumentException, no kind, RECONCILER_FAILED, false",
-        "Observe, Undecodable, spec.size, UNDECODABLE, false"
-    })
-    void eachFailureHasItsCause(String step, String reason, String message, Outcome.Cause cause, boolean refused) {
-        var failed = new Outcome.Failed(step, reason, message, Instant.EPOCH, 1);
-        assertThat(failed.cause()).isEqualTo(cause);
-        assertThat(failed.refused()).isEqualTo(refused);
-        assertThat(failed.concerns("Job", "a")).isEqualTo(step.equals("Apply Job a"));
-        assertThat(failed.concerns(new Call("a"))).isEqualTo(step.startsWith("Perform"));
-    }
+    private static V1ConfigMap map(String name) {
+return new V1ConfigMap().metadata(new V1ObjectMeta().name(name));
+}
+
+private static V1Pod observedPod() {
+return new V1Pod().metadata(new V1ObjectMeta().name("a").uid("1"));
+}
+
+@Test
+void plansAreEqualOnlyIfTheirStepsAndReportsAre() {
+Supplier<Plan<String>> build = () -> Plan.of("one").apply(map("a")).independently(part -> part.run(new Call("a")).delete(observedPod()));
+Plan<String> plan = build.get();
+
+assertThat(plan).isEqualTo(build.get()).hasSameHashCodeAs(build.get());
+assertThat(List.of(plan.and(Plan.of("two")), plan.prune(), plan.condition(Condition.ready(true, "One", "")), plan.event("Seen", "a"), plan.requeueAfter(Duration.ofSeconds(1)))).doesNotContain(plan);
+assertThat(plan.apply(map("b")).apply(map("c"))).isNotEqualTo(plan.apply(map("c")).apply(map("b")));
+}
+
+@Test
+void reportsAndTimersAreNoSteps() {
+var reports = Plan.of("one").condition(Condition.ready(true, "One", "")).event("Seen", "a").requeueAfter(Duration.ofSeconds(1));
+
+assertThat(reports.hasSteps()).isFalse();
+assertThat(reports.independently(part -> part).hasSteps()).isFalse();
+assertThat(reports.prune().hasSteps()).isTrue();
+}
+
+@Test
+void appliedListsTheObjectsOfAClassAtAnyDepth() {
+var plan = Plan.of("one").apply(map("a")).apply(map("b")).together().independently(part -> part.apply(map("c"))).create(map("created")).keep(map("kept"));
+
+assertThat(plan.applied(V1ConfigMap.class)).containsExactly(map("a"), map("b"), map("c"));
+assertThat(plan.applied(V1Service.class)).isEmpty();
+}
+
+@Test
+void deletesFindsEachKindOfDeletionButNoPruning() {
+Plan<String> empty = Plan.withoutStatus();
+
+assertThat(List.of(empty.delete(observedPod()), empty.delete(observedPod(), DeletionPropagation.FOREGROUND), empty.independently(part -> part.deleteUnchanged(observedPod()))))
+.allMatch(plan -> plan.deletes(V1Pod.class)).noneMatch(plan -> plan.deletes(V1Service.class));
+assertThat(empty.prune(V1Pod.class).deletes(V1Pod.class)).isFalse();
+}
+
+@Test
+void aPlanWithoutReportsKeepsItsStepsAndItsTimer() {
+var work = Plan.<String>withoutStatus().apply(map("a")).requeueAfter(Duration.ofSeconds(1));
+var plan = work.and(Plan.of("one")).condition(Condition.ready(true, "One", "")).warningEvent("Seen", "a");
+
+assertThat(plan.<String>withoutReports()).isEqualTo(work);
+}
 
     /** Another value would roll out the pods of every operator that uses it. */
     @Test

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.programs;
 
+import io.operatorlib.ValueInternals;
 import io.kubernetes.client.openapi.models.V1ClusterRoleBinding;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
@@ -63,7 +64,7 @@ final class ProgramOperator {
         this.kind = program.is(Trait.CLUSTER_SCOPED) ? namespaced.clusterScoped() : namespaced;
     }
 
-    @SuppressWarnings("deprecation") // the only switch for the shortcuts
+    
     Operator operator() {
         var watched = new ArrayList<>(List.of("a", "b"));
         if (program.has(Feature.ROUTED) || program.history().contains(Move.FORBID)) {
@@ -79,7 +80,7 @@ final class ProgramOperator {
         var options = ControllerOptions.of(kind)
                 .retryDelays(Duration.ofSeconds(1), Duration.ofSeconds(3))
                 .plansMay(V1ClusterRoleBinding.class, "create", "patch", "delete");
-        options = program.is(Trait.NO_SHORTCUTS) ? options.reconcileAfterOwnWrites() : options;
+        options = program.is(Trait.NO_SHORTCUTS) ? ValueInternals.withoutShortcuts(options) : options;
         options = referencesClaims() ? options.plansMay(V1PersistentVolumeClaim.class, "patch") : options;
         return operator.namespaces(watched.stream().map(now::namespace).toList())
                 .skipForbiddenNamespaces()

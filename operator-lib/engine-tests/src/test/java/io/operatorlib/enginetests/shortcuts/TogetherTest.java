@@ -1,5 +1,7 @@
 package io.operatorlib.enginetests.shortcuts;
 
+import java.util.stream.Collectors;
+import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
 import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
 import static io.operatorlib.enginetests.plans.Workshop.MAPS;
@@ -260,11 +262,7 @@ class TogetherTest {
                 .apply(map(seen, "twice"))
                 .together();
 
-        assertThat(plan.steps())
-                .extracting(step -> step instanceof Step.Apply apply
-                        ? apply.object().getMetadata().getName()
-                        : "(together)")
-                .containsExactly("namespace", "m0", "role", "(together)", "binding", "a", "job", "twice", "twice");
+        assertThat(describeSteps(plan)).containsExactly("namespace", "m0+role", "binding", "a", "job", "twice", "twice");
         assertThat(plan.together()).isEqualTo(plan);
     }
 
@@ -294,12 +292,11 @@ class TogetherTest {
             plan = plan.apply(
                     new V1ConfigMap().metadata(seen.ownedMeta("settings").namespace(namespace)));
         }
-        assertThat(plan.together().steps()).hasSize(4).endsWith(plan.steps().get(0));
+        assertThat(describeSteps(plan.together())).containsExactly("settings+settings", "a");
 
         // without a namespace, it may be one of the others
         plan = plan.apply(new V1ConfigMap().metadata(seen.ownedMeta("settings").namespace(null)));
-        assertThat(plan.together().steps())
-                .endsWith(plan.steps().get(3), plan.steps().get(0));
+        assertThat(describeSteps(plan.together())).endsWith("settings", "a");
     }
 
     @Test
@@ -313,6 +310,15 @@ class TogetherTest {
         }
         plan = plan.apply(map(seen, "settings"));
 
-        assertThat(plan.together().steps()).hasSize(5).startsWith(plan.steps().get(3));
+        assertThat(describeSteps(plan.together())).containsExactly("settings", "a+a+a");
     }
+
+    /** The names of the applied objects, with a plus between those that are sent at the same time. */
+private static List<String> describeSteps(Plan<?> plan) {
+return ValueInternals.stepsOf(plan).stream().map(TogetherTest::describeStep).toList();
+}
+
+private static String describeStep(Step step) {
+return step instanceof Step.Apply apply ? apply.object().getMetadata().getName() : step.parts().stream().map(TogetherTest::describeStep).collect(Collectors.joining("+"));
+}
 }

@@ -203,6 +203,47 @@ class DeclaredCleanupTest {
         assertThat(apps.exists("a")).isTrue();
     }
 
+@Test
+void whileDeletedReportsAsLongAsAnotherFinalizerKeepsTheResource() {
+apps.start(controller().reconcile(DeclaredCleanupTest::serve).whileDeleted(seen -> plan().condition(Condition.ready(false, "Deleting", seen.spec().text()))));
+apps.declare("a", "server");
+apps.patchMetadata("a", "{'finalizers':['example.com/other']}");
+assertThat(apps.condition("a", "Ready")).doesNotContain("Deleting");
+
+apps.delete("a");
+assertThat(apps.condition("a", "Ready")).isEqualTo("False Deleting: server");
+apps.declare("a", "edited");
+assertThat(apps.condition("a", "Ready")).isEqualTo("False Deleting: edited");
+
+apps.patchMetadata("a", "{'finalizers':null}");
+assertThat(apps.exists("a")).isFalse();
+}
+
+@Test
+void whileDeletedPlansOnlyAfterTheCleanupHasEnded() {
+apps.start(controller().reconcile(seen -> plan())
+.cleanup(FINALIZER, seen -> plan().waitUntil(seen.spec().text().equals("go"), "the test goes on").run(new Call("cleanup")))
+.whileDeleted(seen -> plan().run(new Call("afterwards"))));
+apps.declare("a", "");
+apps.patchMetadata("a", "{'finalizers':['" + FINALIZER + "','example.com/other']}");
+
+apps.delete("a");
+assertThat(apps.calls).isEmpty();
+
+apps.declare("a", "go");
+assertThat(apps.calls.stream().distinct()).containsExactly("cleanup", "afterwards");
+}
+
+@Test
+void theDeletionDoesNotWaitForWhileDeleted() {
+apps.start(controller().reconcile(seen -> plan()).whileDeleted(seen -> plan().waitUntil(false, "it is time")));
+apps.declare("a", "");
+
+apps.delete("a");
+
+assertThat(apps.exists("a")).isFalse();
+}
+
     @Test
     
     void whatHasNoDefaultIsDemandedWhenTheOperatorIsBuilt() {

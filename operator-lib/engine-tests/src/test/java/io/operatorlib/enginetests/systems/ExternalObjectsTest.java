@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.systems;
 
+import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.systems.Broker.QUEUE;
 import static io.operatorlib.enginetests.systems.Broker.TENANT;
 import static io.operatorlib.enginetests.systems.Broker.TENANTS;
@@ -18,7 +19,6 @@ import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
 import io.operatorlib.external.ExternalSystem;
-import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredCleanup;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
@@ -451,7 +451,7 @@ class ExternalObjectsTest {
                         .kind(QUEUE, broker.queues))
                 .cleanup("example.com/backup", seen -> Plan.withoutStatus());
 
-        assertThat(Declarations.of(controller.reconcile(Broker::planQueues)).cleanups())
+        assertThat(ValueInternals.declarationsOf(controller.reconcile(Broker::planQueues)).cleanups())
                 .extracting(DeclaredCleanup::finalizer)
                 .containsExactly("example.com/backup", "example.com/second", "example.com/first");
     }

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.systems;
 
+import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.systems.Broker.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +8,6 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.access.CleanupAccess;
-import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +89,7 @@ class HeldSecretsTest {
         var controller = Controller.of(Broker.TENANT)
                 .cleanup("example.com/a", seen -> Plan.withoutStatus())
                 .cleanupNeedsSecrets("example.com/a", tenant -> Set.of("admin"));
-        var declared = Declarations.of(controller.reconcile(Broker::planQueues));
+        var declared = ValueInternals.declarationsOf(controller.reconcile(Broker::planQueues));
         String team = "/api/v1/namespaces/team";
         String bindings = "/apis/rbac.authorization.k8s.io/v1/namespaces/team/rolebindings";
         BiConsumer<String, String> create =

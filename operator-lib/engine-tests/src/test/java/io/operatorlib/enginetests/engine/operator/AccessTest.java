@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.engine.operator;
 
+import io.operatorlib.ValueInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
@@ -23,7 +24,6 @@ import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.access.AccessCheck;
 import io.operatorlib.internal.access.RequiredPermissions;
-import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.ApiFault;
@@ -117,7 +117,7 @@ class AccessTest {
                         RequiredPermissions.of(
                                 List.of(Crd.hub(World.GREETING)),
                                 CrdPolicy.APPLY,
-                                List.of(Declarations.of(CONTROLLER))),
+                                List.of(ValueInternals.declarationsOf(CONTROLLER))),
                         List.of(),
                         false);
                 checks.add(check);

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.engine.operator;
 
+import io.operatorlib.ValueInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -15,7 +16,6 @@ import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.DeletedCrds;
-import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.dryrun.DryRun;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;
@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -145,16 +144,14 @@ class DryRunTest {
                 null,
                 null,
                 false,
-                Map.of(),
-                
-                io.operatorlib.internal.compat.Rules.ofProcess(), Objects::requireNonNull);
+                Map.of());
         world.sim.program(
                 "dry-run",
                 () -> world.server.as(Caller.ADMIN),
                 ports -> ports.scheduler().fork("dry-run", () -> {
                     var controller = Controller.of(kind).reconcile(seen -> planSlowly(ports.scheduler()));
                     try {
-                        new DryRun("greeter", List.of(Declarations.of(controller)), crds, settings, ports.environment())
+                        new DryRun("greeter", List.of(ValueInternals.declarationsOf(controller)), crds, settings, ports.environment())
                                 .print(output::append);
                     } catch (InterruptedException | IllegalStateException e) {
                         output.append(e);

@@ -20,7 +20,7 @@ import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -13,7 +13,7 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

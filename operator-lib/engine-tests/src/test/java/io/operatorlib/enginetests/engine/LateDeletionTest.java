@@ -14,7 +14,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.ForwardingWatch;
+import io.operatorlib.testing.internal.api.ForwardingWatch;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

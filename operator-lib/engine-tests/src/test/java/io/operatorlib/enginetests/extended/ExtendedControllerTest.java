@@ -29,7 +29,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

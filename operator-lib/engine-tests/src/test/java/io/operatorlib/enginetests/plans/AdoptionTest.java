@@ -19,7 +19,7 @@ import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
-import io.operatorlib.testing.CrashPoints;
+import io.operatorlib.testing.internal.injection.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;

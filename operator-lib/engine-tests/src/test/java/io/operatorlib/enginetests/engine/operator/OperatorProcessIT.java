@@ -15,7 +15,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

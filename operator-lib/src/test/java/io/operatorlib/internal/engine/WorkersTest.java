@@ -34,7 +34,7 @@ class WorkersTest {
                         key, () -> Duration.ofDays(1), Duration.ofMinutes(1), scheduler, Tracing.Trace.NONE),
                 body,
                 turn -> {},
-                new PlaceRules(1, Optional.empty(), /* toleratesBlocking= */ false),
+                new PlaceRules(1, Optional.empty()),
                 () -> {});
     }
 

@@ -32,6 +32,14 @@ class AgentTokenTest {
         @Override
         public void run() {}
 
+@Override
+public void stop() {}
+
+@Override
+public boolean alive() {
+return true;
+}
+
         @Override
         public Optional<?> state(long revision) {
             return Optional.of(new State("Grüße"));

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.webhook;
 
+import io.operatorlib.admission.AdmissionInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +46,7 @@ class AdmissionReviewsTest {
     }
 
     private static JsonObject ask(AdmissionWebhook<Spec> webhook, String changes) {
-        var phase = webhook.defaulter().isPresent() ? AdmissionPhase.DEFAULT : AdmissionPhase.VALIDATE;
+        var phase = AdmissionInternals.settingsOf(webhook).defaulter().isPresent() ? AdmissionPhase.DEFAULT : AdmissionPhase.VALIDATE;
         return Json.object(
                 Json.parse(new AdmissionReviews(List.of(webhook))
                         .answer(phase, review(changes).toString())),

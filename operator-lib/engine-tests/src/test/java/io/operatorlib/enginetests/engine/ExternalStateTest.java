@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.engine;
 
+import io.operatorlib.ValueInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.ActionRejectedException;
@@ -14,7 +15,6 @@ import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -236,7 +236,7 @@ class ExternalStateTest {
             var outcomes = new ArrayList<Outcome>();
             var tank = new Tank(world);
             var controller = observing(tank, new ArrayList<>());
-            var planner = Objects.requireNonNull(controller.reconciler());
+            var planner = ValueInternals.declarationsOf(controller).reconciler();
             world.start(controller.reconcile(from -> {
                 outcomes.add(from.lastOutcome());
                 return planner.reconcile(from);

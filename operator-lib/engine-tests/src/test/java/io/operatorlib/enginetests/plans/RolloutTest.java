@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.plans;
 
+import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
 import static io.operatorlib.enginetests.plans.Workshop.json;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +23,6 @@ import io.operatorlib.Rollout;
 import io.operatorlib.internal.steps.Step;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
-import io.operatorlib.internal.engine.markers.RolloutSteps;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.formats.Remembered;
@@ -41,9 +41,7 @@ class RolloutTest {
     }
 
     private static List<Step> stepsOf(Rollout rollout) {
-        var step = (Step.Perform)
-                Iterables.getOnlyElement(Plan.withoutStatus().apply(rollout).steps());
-        return ((RolloutSteps) step.act()).steps();
+        return Iterables.getOnlyElement(ValueInternals.stepsOf(Plan.withoutStatus().apply(rollout))).parts();
     }
 
     private <O extends KubernetesObject> O workload(Class<O> type, String spec) {

@@ -204,7 +204,7 @@ enum Statement {
             case GENERATE ->
                 plan.generate(GeneratedSecret.of(buildSecret(seen).putStringDataItem("size", text))
                         .password("password")
-                        .synced());
+                        );
             case GENERATE_ROTATED ->
                 plan.generate(GeneratedSecret.of(buildSecret(seen))
                         .password("password")

@@ -1,10 +1,11 @@
-package io.operatorlib.internal.kube;
+package io.operatorlib.internal.formats;
 
+import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.kube.KindRef;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Map;

@@ -34,8 +34,7 @@ class FailedJobTest {
 
     private static final Kind<ShopSpec, ShopStatus> SHOP =
             Kind.of("example.com", "v1", "Shop", ShopSpec.class, ShopStatus.class);
-    private static final Operator OPERATOR =
-            Operator.named("shops").crd(Crd.hub(SHOP));
+    private static final Operator OPERATOR = Operator.named("shops").crd(Crd.hub(SHOP));
 
     // region failed-job-test
     private static Observed.Builder<ShopSpec, ShopStatus> shop(String image) {

@@ -93,9 +93,7 @@ final class BrokerOperator {
                 .referencesLocal(V1Secret.class, broker -> Set.of(broker.spec().secret()))
                 // endregion
                 .reconcile(BrokerOperator::reconcile);
-        return Operator.named("broker-operator")
-                .crd(Crd.hub(BROKER))
-                .controller(controller);
+        return Operator.named("broker-operator").crd(Crd.hub(BROKER)).controller(controller);
     }
     // endregion
 }

@@ -92,9 +92,7 @@ final class DatabaseOperator {
                 .cleanup("example.com/database", database -> database.spec().dropOnDelete(), DatabaseOperator::backUp)
                 // endregion
                 .reconcile(DatabaseOperator::reconcile);
-        return Operator.named("database-operator")
-                .crd(Crd.hub(DATABASE))
-                .controller(controller);
+        return Operator.named("database-operator").crd(Crd.hub(DATABASE)).controller(controller);
     }
 
     // region external-plan

@@ -62,9 +62,7 @@ final class RemoteLoginOperator {
                 })
                 .reconcile(RemoteLoginOperator::reconcile);
         // endregion
-        return Operator.named("remote-login-operator")
-                .crd(Crd.hub(LOGIN))
-                .controller(controller);
+        return Operator.named("remote-login-operator").crd(Crd.hub(LOGIN)).controller(controller);
     }
 
     static Plan<RemoteLoginStatus> reconcile(Observed<RemoteLoginSpec, RemoteLoginStatus> seen) {

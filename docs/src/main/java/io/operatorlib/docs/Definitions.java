@@ -64,9 +64,7 @@ final class Definitions {
 
     // region a-policy
     static Operator registering() {
-        return Operator.named("shop-operator")
-                .crd(DEFINITION)
-                .crdPolicy(CrdPolicy.APPLY);
+        return Operator.named("shop-operator").crd(DEFINITION).crdPolicy(CrdPolicy.APPLY);
     }
     // endregion
 

@@ -27,7 +27,9 @@ record Injectors(PodUser user) {
     /** Adds a container, and a mount to the container {@code web}. */
     private static V1Pod addProxy(AdmissionRequest<V1Pod> request) {
         V1PodSpec pod = Objects.requireNonNull(request.spec().getSpec());
-        pod.getContainers().get(0).addVolumeMountsItem(new V1VolumeMount().name("data").mountPath("/mesh"));
+        pod.getContainers()
+                .get(0)
+                .addVolumeMountsItem(new V1VolumeMount().name("data").mountPath("/mesh"));
         pod.addContainersItem(new V1Container().name("proxy").image("proxy:1").addEnvItem(new V1EnvVar().name("A")));
         return request.spec();
     }

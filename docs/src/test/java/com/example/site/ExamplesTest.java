@@ -52,7 +52,8 @@ class ExamplesTest {
 
     @Test
     void postponesTheDeletionOfAPodUntilTheNight() {
-        var pod = new V1Pod().metadata(new V1ObjectMeta().namespace("default").name("web").uid("1"));
+        var pod = new V1Pod()
+                .metadata(new V1ObjectMeta().namespace("default").name("web").uid("1"));
         var harmless = Plan.of(new SiteStatus(0));
         var restart = harmless.delete(pod);
         var noon = site().now(Instant.parse("2030-01-01T12:00:00Z")).build();

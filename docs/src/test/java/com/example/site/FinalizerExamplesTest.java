@@ -43,10 +43,7 @@ class FinalizerExamplesTest {
 
     private SimCluster start(String... names) {
         var cluster = SimCluster.running(
-                sim,
-                ports -> Operator.named("site-operator")
-                        .crd(Crd.hub(SITE))
-                        .controller(release));
+                sim, ports -> Operator.named("site-operator").crd(Crd.hub(SITE)).controller(release));
         for (String name : names) {
             cluster.create(SITE, name, new SiteSpec("pages", name + ".example.com", 1));
         }

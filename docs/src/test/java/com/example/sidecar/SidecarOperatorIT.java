@@ -31,7 +31,7 @@ import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.LocalClusterOptions;
-import io.operatorlib.testing.cluster.images.Busybox;
+import io.operatorlib.testing.cluster.internal.images.Busybox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.contract.KubeApiServerProcess;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.CrashPoints;
+import io.operatorlib.testing.internal.injection.CrashPoints;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;

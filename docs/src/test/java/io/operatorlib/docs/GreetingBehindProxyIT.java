@@ -11,7 +11,7 @@ import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

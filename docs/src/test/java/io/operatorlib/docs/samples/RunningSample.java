@@ -8,7 +8,7 @@ import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -9,7 +9,7 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
-import io.operatorlib.internal.kube.RememberedValues;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.io.File;
 import java.io.IOException;

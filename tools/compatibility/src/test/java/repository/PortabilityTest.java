@@ -15,8 +15,8 @@ class PortabilityTest {
 
     /** The packages that start, isolate or measure processes. */
     private static final List<String> PROCESS_PACKAGES = List.of(
-            "testing/cluster/process",
-            "testing/cluster/images",
+            "testing/cluster/internal/process",
+            "testing/cluster/internal/images",
             "crashtest/internal/isolation",
             "crashtest/internal/process",
             "postgres/instance",
@@ -25,7 +25,7 @@ class PortabilityTest {
 
     /** Other files, each with its reason. */
     private static final Map<String, String> EXCEPTIONS = Map.of(
-            "apiserver/http/Kubeconfig.java", "asks whether the file system has permissions",
+            "apiserver/internal/http/Kubeconfig.java", "asks whether the file system has permissions",
             "testsupport/OrdinaryUser.java", "requires Linux first",
             "scenario/InstallationTest.java", "has the command of a container",
             "scenario/ScenarioTest.java", "replaces the shell in its scenario",

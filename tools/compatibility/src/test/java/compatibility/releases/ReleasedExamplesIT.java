@@ -111,17 +111,26 @@ class ReleasedExamplesIT {
                 .successful();
         var project = createProject("docs");
         project.copy(release.resolve("docs/target/generated-sources/annotations"), "src/main/java", identity());
-        for (String line : Files.readAllLines(Checkout.file("tools/compatibility/left-out.txt"))) {
-            if (!line.isBlank() && !line.startsWith("#")) {
-                Path leftOut = project.folder().resolve("src/test/java").resolve(line);
-                assertThat(leftOut).as("an entry of left-out.txt").exists();
-                for (Path file : Files.isDirectory(leftOut) ? Jars.files(leftOut, 1) : List.of(leftOut)) {
-                    Files.delete(file);
-                }
+        Path tests = project.folder().resolve("src/test/java");
+        for (String entry : readList("left-out.txt")) {
+            Path leftOut = tests.resolve(entry);
+            assertThat(leftOut).as("an entry of left-out.txt").exists();
+            for (Path file : Files.isDirectory(leftOut) ? Jars.files(leftOut, 1) : List.of(leftOut)) {
+                Files.delete(file);
             }
+        }
+        for (String entry : readList("moved-types.txt")) {
+            String[] names = entry.split(" ", 2);
+            project.copy(tests, "src/test/java", text -> text.replace(names[0] + ";", names[1] + ";"));
         }
         project.upgrade(readUpgradeCommands());
         return project;
+    }
+
+    private static List<String> readList(String file) throws IOException {
+        return Files.readAllLines(Checkout.file("tools/compatibility/" + file)).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
     }
 
     /** A project with the libraries of the manual's examples, and no class of the released product. */

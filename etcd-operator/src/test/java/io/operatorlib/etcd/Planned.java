@@ -3,7 +3,7 @@ package io.operatorlib.etcd;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
-import io.operatorlib.Step;
+import io.operatorlib.internal.steps.Step;
 import io.operatorlib.internal.engine.markers.DryRunCreation;
 import java.util.List;
 import java.util.Map;

@@ -23,7 +23,7 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.security.Users;
-import io.operatorlib.internal.engine.caches.WatchSelector;
+import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;

@@ -1,10 +1,10 @@
 package io.operatorlib.etcd;
 
+import io.operatorlib.ValueInternals;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.internal.steps.Step;
-import io.operatorlib.internal.engine.markers.DryRunCreation;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -20,9 +20,9 @@ public sealed interface Planned {
 
     record Apply(KubernetesObject object) implements Planned {}
 
-    record Patch(String name, String uid, Map<String, ?> patch) implements Planned {}
+    record Patch(Class<?> type, String name, String uid, Map<String, ?> patch) implements Planned {}
 
-    record Delete(String name, String uid) implements Planned {}
+    record Delete(Class<?> type, String name, String uid) implements Planned {}
 
     record Run(ExternalAction action) implements Planned {}
 
@@ -31,31 +31,33 @@ public sealed interface Planned {
 
     /** The steps of a plan and of its independent parts, in the order in which they were stated. */
     static List<Planned> steps(Plan<?> plan) {
-        return plan.steps().stream().flatMap(Planned::flatten).toList();
+        return ValueInternals.stepsOf(plan).stream().flatMap(Planned::flatten).toList();
     }
 
     private static Stream<Planned> flatten(Step step) {
-        return step instanceof Step.Independent part
-                ? part.steps().stream().flatMap(Planned::flatten)
+        return step instanceof Step.Independent || step instanceof Step.Together
+                ? step.parts().stream().flatMap(Planned::flatten)
                 : Stream.of(convert(step));
     }
 
     private static Planned convert(Step step) {
-        if (DryRunCreation.of(step).isPresent()) {
-            return new DryRun(DryRunCreation.of(step).orElseThrow());
-        }
         if (step instanceof Step.Create create) {
             return new Create(create.object());
+        }
+        if (step instanceof Step.DryRun trial) {
+            return new DryRun(trial.object());
         }
         if (step instanceof Step.Apply apply) {
             return new Apply(apply.object());
         }
         if (step instanceof Step.Patch patch) {
-            return new Patch(patch.target().key().name(), patch.target().uid(), patch.patch());
+            var target = patch.target();
+            return new Patch(target.type(), target.key().name(), target.uid(), patch.patch());
         }
         if (step instanceof Step.Delete delete) {
-            return new Delete(delete.target().key().name(), delete.target().uid());
+            var target = delete.target();
+            return new Delete(target.type(), target.key().name(), target.uid());
         }
-        return step instanceof Step.Perform perform ? new Run((ExternalAction) perform.act()) : new Other(step.toString());
+        return step instanceof Step.Perform perform ? new Run(perform.action()) : new Other(step.toString());
     }
 }

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.ValueInternals;
 import io.operatorlib.Controller;
 import io.operatorlib.Selection;
 import io.operatorlib.etcd.EtcdCluster;
@@ -27,7 +28,7 @@ final class WatchedObjectsTest {
                     Controllers.backups(image, Uploaders.overHttp()),
                     Controllers.restores(image))) {
                 selections.addAll(controller.owned());
-                controller.watched().forEach(watched -> selections.add(watched.selection()));
+                ValueInternals.declarationsOf(controller).watches().forEach(watched -> selections.add(watched.selection()));
             }
         }
 

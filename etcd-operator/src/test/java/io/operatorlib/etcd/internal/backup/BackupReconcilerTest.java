@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
@@ -10,7 +11,6 @@ import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
-import io.operatorlib.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -282,7 +282,7 @@ final class BackupReconcilerTest {
     void anObjectThatTheApiServerRefusesIsReported() {
         var backup = new BackupFixture(NIGHTLY.replace("30 2", "99 2"));
         backup.lastOutcome =
-                new Outcome.Failed("Apply CronJob nightly-backup", "Invalid", "bad schedule", Instant.EPOCH, 1);
+                FailedSteps.of(plan -> plan.apply(new V1CronJob().metadata(FailedSteps.named("nightly-backup"))), "Invalid", "bad schedule").repeated(1, Instant.EPOCH);
         assertThat(backup.ready()).startsWith("False ObjectRefused").contains("bad schedule");
     }
 

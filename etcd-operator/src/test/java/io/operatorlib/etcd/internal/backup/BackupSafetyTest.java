@@ -2,10 +2,11 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1ServiceAccount;
+import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
-import io.operatorlib.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -164,7 +165,7 @@ final class BackupSafetyTest {
     void aNameThatIsTakenIsReported() {
         var backup = new BackupFixture(HOURLY);
         backup.lastOutcome =
-                new Outcome.Failed("Apply ServiceAccount nightly-backup", "AlreadyExists", "exists", Instant.EPOCH, 1);
+                FailedSteps.of(plan -> plan.apply(new V1ServiceAccount().metadata(FailedSteps.named("nightly-backup"))), "AlreadyExists", "exists").repeated(1, Instant.EPOCH);
 
         assertThat(backup.ready()).startsWith("False NameTaken").contains("ServiceAccount nightly-backup");
     }

@@ -2,14 +2,13 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1CronJobStatus;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.Meta;
-import io.operatorlib.Outcome;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
-import io.operatorlib.internal.engine.attempt.FailureCauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -57,8 +56,7 @@ final class BackupScheduleTest {
         assertThat(Planned.steps(backup.plan()).stream().flatMap(step -> step instanceof Planned.DryRun trial ? Stream.of(trial.object()) : Stream.empty()))
                 .singleElement()
                 .matches(job -> "nightly-backup".equals(job.getMetadata().getName()));
-        backup.lastOutcome = new Outcome.Failed(
-                FailureCauses.DRY_RUN + "Job nightly-backup", "Forbidden", "exceeded quota: jobs", Instant.EPOCH, 1);
+        backup.lastOutcome = FailedSteps.of(plan -> plan.dryRun(new V1Job().metadata(FailedSteps.named("nightly-backup"))), "Forbidden", "exceeded quota: jobs").repeated(1, Instant.EPOCH);
         assertThat(backup.ready()).startsWith("False JobNotCreated").endsWith("exceeded quota: jobs");
 
         backup.member("db-b", "null");

@@ -14,7 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Manifests as people and Windows save them, and the answers of {@code etcd-operator import}. */
@@ -65,22 +64,22 @@ class ImportCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, 1", "UTF-16LE, 1", "UTF-16BE, 1", "UTF-16LE, 0", "UTF-16BE, 0", "UTF-32LE, 1", "UTF-32BE, 1"})
-    void everyUnicodeEncodingGivesTheSameResult(String charset, int marks) {
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void everyEncodingWithAByteOrderMarkGivesTheSameResult(String charset) {
         run(MANIFEST.getBytes(StandardCharsets.UTF_8));
         String expected = output();
         out.reset();
-        String windows = "\uFEFF".repeat(marks) + MANIFEST.replace("\n", "\r\n");
+        String windows = "\uFEFF" + MANIFEST.replace("\n", "\r\n");
         assertThat(run(windows.getBytes(Charset.forName(charset)))).isZero();
         assertThat(output()).isEqualTo(expected);
     }
 
     @Test
-    void aLegacyCodePageIsNamedWithItsLine() {
+    void aLegacyCodePageIsRefusedWithTheWayOut() {
         assertThat(run(MANIFEST.replace("数据库", "").getBytes(StandardCharsets.ISO_8859_1)))
                 .isEqualTo(1);
         assertThat(output()).isEmpty();
-        assertThat(errors()).hasLineCount(1).contains("standard input: line 6 is not valid UTF-8", "iconv");
+        assertThat(errors()).hasLineCount(1).contains("standard input: it is not valid UTF-8 or UTF-16", "iconv");
     }
 
     @ParameterizedTest

@@ -2,8 +2,9 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.Planned;
-import io.operatorlib.Outcome;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Reason;
 import java.time.Instant;
@@ -150,8 +151,7 @@ final class ClusterConditionsTest {
     @Test
     void refusedPodsAreReportedInReadyAndAsAnEvent() {
         var cluster = new ClusterFixture(THREE);
-        cluster.lastOutcome = new Outcome.Failed(
-                "Create Pod", "Forbidden", "pods \"db-x2x4z\" is forbidden: exceeded quota: small", Instant.EPOCH, 2);
+        cluster.lastOutcome = FailedSteps.of(plan -> plan.create(new V1Pod().metadata(FailedSteps.named("db-x2x4z"))), "Forbidden", "pods \"db-x2x4z\" is forbidden: exceeded quota: small").repeated(2, Instant.EPOCH);
         assertThat(cluster.reason("Ready")).isEqualTo("False ObjectRefused");
         assertThat(cluster.message("Ready"))
                 .as("without the name, which each attempt draws again")

@@ -2,7 +2,12 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.Outcome;
+import java.util.Map;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Plan;
+import io.kubernetes.client.openapi.models.V1Service;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.etcd.FailedSteps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,19 +27,29 @@ final class RefusedWritesTest {
             Apply Service db      | AlreadyExists         | 1 | Bootstrapping
             Apply Service db      | AlreadyExists         | 5 | ObjectRefused
             Patch Pod db-a        | InternalError         | 5 | ObjectRefused
-            Perform AddLearner    | InternalError         | 9 | Bootstrapping
+            Perform an action     | InternalError         | 9 | Bootstrapping
             """)
     void everyLastingRefusalIsNamed(String step, String reason, int times, String expected) {
-        cluster.lastOutcome = new Outcome.Failed(step, reason, "the webhook says no", ClusterFixture.NOW, times);
+        cluster.lastOutcome = FailedSteps.of(plan -> addStep(plan, step), reason, "the webhook says no").repeated(times, ClusterFixture.NOW);
 
         assertThat(cluster.reason("Ready")).isEqualTo("False " + expected);
         assertThat(cluster.message("Ready").contains("the webhook says no"))
                 .isEqualTo(expected.equals("ObjectRefused"));
     }
 
+    private static Plan<Object> addStep(Plan<Object> plan, String step) {
+        return switch (step) {
+            case "Create Pod db-a" -> plan.create(new V1Pod().metadata(FailedSteps.named("db-a")));
+            case "Apply Service db" -> plan.apply(new V1Service().metadata(FailedSteps.named("db")));
+            case "Patch Pod db-a" -> plan.patch(new V1Pod().metadata(FailedSteps.named("db-a").uid("uid")), Map.of());
+            case "Perform an action" -> plan.run(new ExternalAction() {});
+            default -> throw new IllegalArgumentException(step);
+        };
+    }
+
     @Test
     void aPodThatAPolicyRefusesNamesTheFieldsToChange() {
-        cluster.lastOutcome = new Outcome.Failed("Create Pod db-a", "Forbidden", "no", ClusterFixture.NOW, 1);
+        cluster.lastOutcome = FailedSteps.of(plan -> plan.create(new V1Pod().metadata(FailedSteps.named("db-a"))), "Forbidden", "no").repeated(1, ClusterFixture.NOW);
 
         assertThat(cluster.message("Ready")).contains("spec.resources", "spec.pod.ids");
     }
@@ -42,7 +57,7 @@ final class RefusedWritesTest {
     @Test
     void aClusterThatServesStaysReadyAndNamesTheRefusal() {
         cluster.formed().known().lastOutcome =
-                new Outcome.Failed("Apply Service db-client", "Forbidden", "over quota", ClusterFixture.NOW, 1);
+                FailedSteps.of(plan -> plan.apply(new V1Service().metadata(FailedSteps.named("db-client"))), "Forbidden", "over quota").repeated(1, ClusterFixture.NOW);
 
         assertThat(cluster.reason("Ready")).startsWith("True");
         assertThat(cluster.message("Ready")).contains("over quota");

@@ -2,6 +2,8 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.operatorlib.internal.declarations.Watch;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.etcd.Planned;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -141,7 +143,7 @@ final class StoredObjects {
         var seen =
                 Observed.of(controller.kind(), resource).now(now);
         controller.owned().forEach(selection -> addOwned(seen, selection, Json.uid(object)));
-        controller.watched().forEach(watched -> addWatched(seen, watched, resource));
+        ValueInternals.declarationsOf(controller).watches().forEach(watched -> addWatched(seen, watched, resource));
         return seen;
     }
 
@@ -157,12 +159,12 @@ final class StoredObjects {
     }
 
     private <S, T, V> void addWatched(
-            Observed.Builder<S, T> seen, Controller.Watched<S, T, ?, V> watched, Resource<S, T> resource) {
+            Observed.Builder<S, T> seen, Watch<S, T, ?, V> watched, Resource<S, T> resource) {
         // the other relations select the only cluster of a file, or objects that no file has
         seen.watched(
                 watched.selection().seenAs(),
                 select(watched.selection(), any -> true)
-                        .filter(view -> !(watched.relation() instanceof Controller.Relation.Mapper<S, T, V> mapper)
+                        .filter(view -> !(watched instanceof Watch.ByMapper<S, T, ?, V> mapper)
                                 || mapper.keys()
                                         .apply(view)
                                         .contains(resource.meta().key()))

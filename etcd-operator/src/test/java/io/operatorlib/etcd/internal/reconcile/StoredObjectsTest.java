@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.ValueInternals;
 import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
@@ -263,7 +264,7 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
 
     /** The steps of a plan without its applies, which every plan repeats. */
     private static <S, T> List<Planned> changes(Controller<S, T> controller, Observed<S, T> seen) {
-        return Planned.steps(Objects.requireNonNull(controller.reconciler())
+        return Planned.steps(ValueInternals.declarationsOf(controller).reconciler()
                         .reconcile(seen)).stream()
                 .filter(step -> !(step instanceof Planned.Apply))
                 .toList();
@@ -280,15 +281,17 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
     }
 
     @Test
-    void finishedRestoresThatTheRecordLacksAreAddedToIt() throws IOException {
+    void restoresThatTheRecordNamesOnlyByTheirUidsAreRecordedByWhatTheyAskFor() throws IOException {
         var stored = new StoredObjects("765abb2c/upgraded-and-restored.yaml.gz").withCertificates();
         JsonObject record = stored.find("ConfigMap", "db-latch").orElseThrow();
-        String finished = Json.object(record, "metadata", "annotations").remove(BootstrapRecord.FINISHED_RESTORES).getAsString();
+        String[] decisions = stored.observe(clusters, stored.ofKind("EtcdCluster").get(0)).build().watched(RestoreRequest.class).stream()
+                .map(RestoreRequest::decision)
+                .toArray(String[]::new);
+        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES)).doesNotContain(decisions);
 
         assertTakenOverWithoutARestart(stored);
 
-        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES).split("\\W+"))
-                .containsExactlyInAnyOrder(finished.split("\\W+"));
+        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES)).contains(decisions);
     }
 
     private void assertRestoresAreFinished(StoredObjects stored) {
@@ -309,7 +312,7 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
             assertKept(
                     "status",
                     Codec.SHARED.encode(seen.status().orElseThrow()),
-                    Codec.SHARED.encode(Objects.requireNonNull(Objects.requireNonNull(restores.reconciler())
+                    Codec.SHARED.encode(Objects.requireNonNull(ValueInternals.declarationsOf(restores).reconciler()
                             .reconcile(seen)
                             .status())));
         }
@@ -370,9 +373,9 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
         var image = OperatorImage.named(imageName);
         var backups = Controllers.backups(image, url -> "");
         var seen = stored.observe(backups, stored.find("EtcdBackup", "nightly").orElseThrow());
-        backups.observations().forEach(polled -> leavePending(seen, polled.type()));
+        ValueInternals.declarationsOf(backups).polls().forEach(polled -> leavePending(seen, polled.type()));
 
-        var steps = Planned.steps(Objects.requireNonNull(backups.reconciler())
+        var steps = Planned.steps(ValueInternals.declarationsOf(backups).reconciler()
                         .reconcile(seen.build()));
 
         assertThat(steps).noneMatch(step -> step instanceof Planned.Delete);

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import com.google.gson.JsonParser;
@@ -146,9 +147,9 @@ final class RestoreReconcilerTest {
 
     @Test
     void aRequestThatCannotBeCreatedIsReported() {
-        lastOutcome = new Outcome.Failed("Create ConfigMap db-restore", "AlreadyExists", "exists", NOW, 1);
+        lastOutcome = FailedSteps.of(plan -> plan.create(new V1ConfigMap().metadata(FailedSteps.named("db-restore"))), "AlreadyExists", "exists").repeated(1, NOW);
         assertThat(ready()).startsWith("False NameTaken").contains("ConfigMap db-restore", "EtcdRestore");
-        lastOutcome = new Outcome.Failed("Create ConfigMap db-restore", "Forbidden", "exceeded quota", NOW, 1);
+        lastOutcome = FailedSteps.of(plan -> plan.create(new V1ConfigMap().metadata(FailedSteps.named("db-restore"))), "Forbidden", "exceeded quota").repeated(1, NOW);
         assertThat(ready()).startsWith("False ObjectRefused").contains("exceeded quota");
     }
 

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import java.util.Objects;
 import io.operatorlib.etcd.Planned;
@@ -99,14 +100,22 @@ final class RestoredClusterTest {
     @Test
     void theFirstMemberStaysIfAnEarlierReleaseHasRecordedTheRestore() {
         var formed = new ClusterFixture("{'size':3,'version':'3.6.16','scheduling':{'antiAffinity':'Required'}}").formed();
-        Objects.requireNonNull(formed.pods.get("db-c")).getMetadata().putAnnotationsItem(Annotations.HAS_SOURCE, "true");
+        Objects.requireNonNull(formed.pods.get("db-a")).getMetadata().putAnnotationsItem(Annotations.HAS_SOURCE, "true");
         String earlier = "{'image':'operator:1','source':{'store':{'type':'S3','path':'a/b'}}}";
 
         formed.maps.get(0).putDataItem(BootstrapRecord.RESTORE, earlier);
-        assertThat(formed.known().steps()).isEmpty();
+        assertThat(planAfterBudget(formed)).isEmpty();
 
         formed.maps.get(0).putDataItem(BootstrapRecord.RESTORE, earlier.replaceFirst("[{]", "{'removesSeed':true,"));
-        assertThat(formed.known().steps()).singleElement().asString().startsWith("Remove");
+        assertThat(planAfterBudget(formed)).singleElement().asString().startsWith("Remove");
+    }
+
+    /** A member is removed only when the disruption budget for that has been stored. */
+    private static List<String> planAfterBudget(ClusterFixture cluster) {
+        var budgets = cluster.known().plan().applied(V1PodDisruptionBudget.class);
+        cluster.budgets.clear();
+        cluster.budgets.addAll(budgets);
+        return cluster.steps();
     }
 
     @Test

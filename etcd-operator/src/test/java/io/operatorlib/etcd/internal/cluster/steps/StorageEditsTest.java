@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.cluster.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.internal.steps.StepName;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
@@ -239,9 +240,9 @@ final class StorageEditsTest {
     void aRefusedExpansionQuotesTheApiServerAndNoStepsOfThePlan() {
         var cluster = running(ONE).edited(spec(TWO));
         var failure = Failure.first(ClusterFixture.SEEDS.stream()
-                .map(name -> new Failure("Patch PersistentVolumeClaim " + name, "Forbidden", "no resize"))
+                .map(name -> Failure.of(new StepName(StepName.Type.PATCH, "PersistentVolumeClaim", name), Outcome.Cause.FORBIDDEN, "Forbidden", "no resize"))
                 .toList());
-        cluster.lastOutcome = new Outcome.Failed(failure.step(), failure.reason(), failure.message(), cluster.now, 1);
+        cluster.lastOutcome = failure.toOutcome(cluster.now, 1);
 
         assertThat(cluster.reason("VolumesExpanded")).isEqualTo("False ExpansionRefused");
         assertThat(cluster.message("VolumesExpanded")).contains("size: no resize. Set allowVolumeExpansion");

@@ -20,7 +20,7 @@ import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.story.Manifests;
+import io.operatorlib.testing.internal.story.Manifests;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.operatorlib.quickstart;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.testing.internal.local.CommandLines;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

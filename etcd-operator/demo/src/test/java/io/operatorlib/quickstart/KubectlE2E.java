@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.quickstart.histories.ArchivedOperator;
-import io.operatorlib.testing.cluster.Kubectl;
+import io.operatorlib.testing.internal.local.Kubectl;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

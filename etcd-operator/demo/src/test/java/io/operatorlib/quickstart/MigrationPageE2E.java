@@ -10,7 +10,7 @@ import io.etcd.jetcd.auth.Permission;
 import io.etcd.jetcd.options.LeaseOption;
 import io.etcd.jetcd.options.PutOption;
 import io.operatorlib.quickstart.plugin.PluginUser;
-import io.operatorlib.testing.cluster.Kubectl;
+import io.operatorlib.testing.internal.local.Kubectl;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.tls.Credential;
 import io.operatorlib.quickstart.plugin.PluginUser;
-import io.operatorlib.testing.apiserver.http.CertificateAuthority;
+import io.operatorlib.testing.apiserver.internal.http.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

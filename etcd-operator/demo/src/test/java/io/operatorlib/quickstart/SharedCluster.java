@@ -13,7 +13,7 @@ import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.cluster.LocalCluster;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

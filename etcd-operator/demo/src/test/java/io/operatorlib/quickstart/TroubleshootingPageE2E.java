@@ -2,7 +2,7 @@ package io.operatorlib.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.cluster.Kubectl;
+import io.operatorlib.testing.internal.local.Kubectl;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import io.operatorlib.internal.tls.Certificates;
 import io.operatorlib.internal.tls.Credential;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.operatorlib.postgres.demo;
 
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.operatorlib.postgres.demo;
 
 import io.operatorlib.KubeApis;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import io.operatorlib.testing.internal.local.ShellWords;
 import io.operatorlib.testing.network.TcpProxy;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.operatorlib.postgres.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

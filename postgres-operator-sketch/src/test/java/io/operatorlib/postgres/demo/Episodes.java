@@ -2,7 +2,7 @@ package io.operatorlib.postgres.demo;
 
 import io.operatorlib.postgres.demo.Writer.Write;
 import io.operatorlib.testing.internal.local.CommandLines;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -20,7 +20,7 @@ import io.operatorlib.postgres.PostgresCluster;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.story.Manifests;
+import io.operatorlib.testing.internal.story.Manifests;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static io.operatorlib.testing.internal.local.ShellWords.quote;
 
 import io.operatorlib.internal.Termination;
 import io.operatorlib.postgres.PostgresOperator;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import io.operatorlib.testing.internal.local.CommandLines;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

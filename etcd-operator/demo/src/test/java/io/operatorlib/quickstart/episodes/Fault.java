@@ -1,6 +1,6 @@
 package io.operatorlib.quickstart.episodes;
 
-import io.operatorlib.testing.apiproxy.ApiFaultKind;
+import io.operatorlib.testing.apiproxy.internal.ApiFaultKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

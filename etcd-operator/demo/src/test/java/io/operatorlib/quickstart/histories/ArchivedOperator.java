@@ -8,7 +8,7 @@ import io.operatorlib.quickstart.MemoryTempDir;
 import io.operatorlib.quickstart.ObjectStore;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.LocalClusterOptions;
-import io.operatorlib.testing.cluster.process.Folders;
+import io.operatorlib.testing.cluster.internal.process.Folders;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.operatorlib.quickstart.EtcdAdmin;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

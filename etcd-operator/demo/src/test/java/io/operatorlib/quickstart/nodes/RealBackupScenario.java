@@ -8,7 +8,7 @@ import io.operatorlib.quickstart.Contents;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.ObjectStore;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

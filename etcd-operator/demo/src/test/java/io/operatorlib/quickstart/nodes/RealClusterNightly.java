@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.OnCluster;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;

@@ -4,7 +4,7 @@ import io.etcd.jetcd.options.GetOption;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.nodes.RealCluster;
 import io.operatorlib.quickstart.sizing.RecordingWriter.Write;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

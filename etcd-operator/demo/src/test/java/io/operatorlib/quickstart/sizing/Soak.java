@@ -7,7 +7,7 @@ import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.ListQuery;
 import io.operatorlib.quickstart.monitoring.Prometheus;
 import io.operatorlib.quickstart.sizing.RecordingWriter.Write;
-import io.operatorlib.testing.story.Teller;
+import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,7 +7,7 @@ import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
-import io.operatorlib.testing.Scenario;
+import io.operatorlib.testing.internal.Scenario;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.http.ApiServerHttps;
+import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;

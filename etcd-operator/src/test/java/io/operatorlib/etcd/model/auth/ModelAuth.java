@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.model.auth;
 
-import io.operatorlib.Permission;
 import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.internal.cluster.client.Logins;

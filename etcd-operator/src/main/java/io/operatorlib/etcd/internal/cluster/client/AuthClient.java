@@ -24,7 +24,6 @@ import io.etcd.jetcd.api.AuthUserListRequest;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
-import io.operatorlib.Permission;
 import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.EtcdException;
 import java.time.Duration;

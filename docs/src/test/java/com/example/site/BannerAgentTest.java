@@ -13,8 +13,10 @@ import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.agent.AgentConfig;
 import io.operatorlib.agent.Agents;
+import io.operatorlib.internal.declarations.DeclaredPoll;
 import io.operatorlib.testing.PlannedSteps;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -78,7 +80,9 @@ class BannerAgentTest {
         var controller = BannerExamples.withAgents(Controller.of(SiteOperator.SITE), new Agents(BannerAgent.PORT));
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
                 .build();
-        var banners = (Banners) controller.observations().get(0).source().observe(seen);
+        var source = (DeclaredPoll.State<SiteSpec, SiteStatus>)
+                ValueInternals.declarationsOf(controller).polls().get(0).source();
+        var banners = (Banners) source.function().observe(seen);
         assertThat(banners.states()).isEmpty();
     }
 }

@@ -10,6 +10,7 @@ import com.example.site.WatchExamples.SiteFiles;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
@@ -41,11 +42,17 @@ class ExamplesTest {
     @Test
     void emitsAnEventWhenAStepKeepsFailing() {
         var plan = Plan.of(new SiteStatus(0));
-        var failed = new Outcome.Failed("Apply Service hello", "Forbidden", "exceeded quota", Instant.EPOCH, 5);
+        // region failed-step
+        var service = new V1Service().metadata(new V1ObjectMeta().name("hello"));
+        var failed = Outcome.Failed.of(
+                        Plan.withoutStatus().apply(service), Outcome.Cause.FORBIDDEN, "Forbidden", "exceeded quota")
+                .repeated(5, Instant.EPOCH);
         var seen = site().lastOutcome(failed).build();
+        // endregion
         assertThat(PlanExamples.reportFailures(seen, plan).events())
                 .containsExactly(new Plan.Note(true, "Forbidden", "Apply Service hello: exceeded quota"));
-        var waiting = site().lastOutcome(new Outcome.Failed("Wait", "Waiting", "", Instant.EPOCH, 5));
+        var wait = Outcome.Failed.of(Plan.withoutStatus().waitUntil(false, "DNS"), Outcome.Cause.OTHER, "Waiting", "");
+        var waiting = site().lastOutcome(wait.repeated(5, Instant.EPOCH));
         assertThat(PlanExamples.reportFailures(waiting.build(), plan).events()).isEmpty();
         assertThat(PlanExamples.reportFailures(site().build(), plan).events()).isEmpty();
     }

@@ -176,6 +176,21 @@ class JavaNamesTest {
         assertThat(running.ready()).isTrue();
     }
 
+    @Test
+    void anUnchangedBeanInTheSpecOfAChildStopsItsOwner() {
+        store(SITE, "{}", SITE_STORED);
+        Crd plain = Crd.hub(kind("Child", AliasedBeanStatus.class, Void.class));
+        client.create(CrdManifest.KIND, "", Json.parse(plain.json()), "administrator");
+
+        RunningOperator running = start(Operator.named("sites")
+                .controller(Controller.of(SITE)
+                        .owns(kind("Child", BeanStatus.class, Void.class))
+                        .reconcile(seen -> Plan.withoutStatus())));
+
+        assertThat(running.ready()).isFalse();
+        assertThat(running.problems().toString()).contains("spec.publicUrl", "@JsonAlias");
+    }
+
     private static <S, T> Kind<S, T> kind(String name, Class<S> spec, Class<T> status) {
         return Kind.of("example.com", "v1", name, spec, status);
     }

@@ -81,8 +81,6 @@ class ShopPlanTest {
                 .plainStatus()
                 .plansMay(SHOP, "patch")
                 .adoptFieldsOf("shopreconciler", "fabric8");
-        return Operator.named("shop-operator")
-                .controller(controller)
-                .options(options);
+        return Operator.named("shop-operator").controller(controller).options(options);
     }
 }

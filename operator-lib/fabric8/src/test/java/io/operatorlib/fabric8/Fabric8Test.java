@@ -296,9 +296,8 @@ class Fabric8Test {
         cluster.serve(BROKER);
         cluster.serve(CLIENT);
         cluster.create(CLIENT, "a", new ClientSpec("default", "b"));
-        cluster.operator(ports -> Operator.named("clients")
-                .controller(controller)
-                .start(ports.environment()));
+        cluster.operator(
+                ports -> Operator.named("clients").controller(controller).start(ports.environment()));
         return cluster;
     }
 }

@@ -44,7 +44,8 @@ public class OperatorAutoConfiguration {
     private static final String REMOVED_PROPERTY = "operatorlib.defaults";
 
     OperatorAutoConfiguration(Environment environment) {
-        String value = Binder.get(environment).bind(REMOVED_PROPERTY, String.class).orElse("");
+        String value =
+                Binder.get(environment).bind(REMOVED_PROPERTY, String.class).orElse("");
         if (!value.isBlank()) {
             throw new IllegalStateException(RemovedSettings.describe("the property", REMOVED_PROPERTY, value));
         }

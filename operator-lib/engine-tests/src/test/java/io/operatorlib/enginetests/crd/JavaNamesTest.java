@@ -46,7 +46,10 @@ class JavaNamesTest {
 
     record Spec(@JsonProperty("host_name") @Nullable String hostName) {}
 
-    record Status(@JsonProperty("public_url") String publicUrl, @JsonIgnore @Nullable String databaseId, Phase phase) {}
+    record Status(
+            @JsonProperty("public_url") String publicUrl,
+            @JsonIgnore @Nullable String databaseId,
+            Phase phase) {}
 
     static final class BeanStatus {
         @JsonProperty("public_url")
@@ -67,7 +70,10 @@ class JavaNamesTest {
 
     record AliasedSpec(@JsonAlias("host_name") @Nullable String hostName) {}
 
-    record AliasedStatus(@JsonAlias("public_url") String publicUrl, @Nullable String databaseId, AliasedPhase phase) {}
+    record AliasedStatus(
+            @JsonAlias("public_url") String publicUrl,
+            @Nullable String databaseId,
+            AliasedPhase phase) {}
 
     static final class AliasedBeanStatus {
         @JsonAlias("public_url")
@@ -112,7 +118,8 @@ class JavaNamesTest {
                 .crdPolicy(policy)
                 .controller(Controller.of(SITE).reconcile(seen -> {
                     Status before = seen.status().orElseThrow();
-                    return Plan.of(new Status("https://" + seen.spec().hostName(), before.databaseId(), before.phase()));
+                    return Plan.of(
+                            new Status("https://" + seen.spec().hostName(), before.databaseId(), before.phase()));
                 })));
 
         assertThat(status(SITE))
@@ -125,7 +132,9 @@ class JavaNamesTest {
         for (Kind<?, ?> kind : List.of(
                 kind("Site", AliasedSpec.class, AliasedStatus.class),
                 kind("Shop", AliasedSpec.class, AliasedBeanStatus.class))) {
-            assertThat(CrdCompatibility.between(installed(kind).json(), Crd.hub(kind).json()).changes())
+            assertThat(CrdCompatibility.between(
+                                    installed(kind).json(), Crd.hub(kind).json())
+                            .changes())
                     .isEmpty();
         }
     }
@@ -155,9 +164,11 @@ class JavaNamesTest {
     void anUnchangedBeanStopsTheOperatorBeforeItLosesAValue(@Nullable CrdPolicy policy, String explanation) {
         store(SHOP, "{}", STORED);
         Operator operator = Operator.named("sites")
-                .controller(Controller.of(SHOP).reconcile(seen -> Plan.of(seen.status().orElseThrow())));
+                .controller(Controller.of(SHOP)
+                        .reconcile(seen -> Plan.of(seen.status().orElseThrow())));
 
-        RunningOperator running = start(policy == null ? operator : operator.crd(Crd.hub(SHOP)).crdPolicy(policy));
+        RunningOperator running =
+                start(policy == null ? operator : operator.crd(Crd.hub(SHOP)).crdPolicy(policy));
 
         assertThat(status(SHOP)).isEqualTo(json(STORED));
         assertThat(running.ready()).isFalse();
@@ -204,7 +215,13 @@ class JavaNamesTest {
         client.create(CrdManifest.KIND, "", Json.parse(installed(kind).json()), "sites");
         sim.pass(Duration.ofSeconds(5));
         client.create(KindRef.of(kind), "default", json("{'metadata':{'name':'a'},'spec':" + spec + "}"), "user");
-        client.apply(KindRef.of(kind), KEY, "status", json("{'metadata':{'name':'a'},'status':" + status + "}"), "sites", true);
+        client.apply(
+                KindRef.of(kind),
+                KEY,
+                "status",
+                json("{'metadata':{'name':'a'},'status':" + status + "}"),
+                "sites",
+                true);
     }
 
     private RunningOperator start(Operator operator) {

@@ -38,7 +38,14 @@ class CrdRegistrarTest {
         return live.toString();
     }
 
-    private long writes() {
+    /** The same CRD from a file that has no revision. With one, a field that the installed CRD lacks stops the operator. */
+private Crd withoutRevision() {
+JsonObject file = Json.parse(crd.json());
+Json.object(file, "metadata").remove("annotations");
+return Crd.fromManifest(file.toString(), crd.kind());
+}
+
+private long writes() {
         return api.requests.stream().filter(r -> r.method().mutating()).count();
     }
 
@@ -108,7 +115,7 @@ class CrdRegistrarTest {
                                 "metadata",
                                 Json.parse("{\"annotations\":{\"operatorlib.io/release\":\"1.10.0\"}}"))
                         .toString());
-        registrar.register(crd.release("1.9.0"));
+        registrar.register(withoutRevision().release("1.9.0"));
 
         assertThat(writes()).isZero();
     }
@@ -140,9 +147,9 @@ class CrdRegistrarTest {
         JsonObject old = Json.parse(live("True", "True").replace("\"text\"", "\"words\""));
         api.reply(200, old.toString()).reply(404, NOT_THERE);
         var checking = new CrdRegistrar(api, scheduler, "tester", CrdPolicy.CHECK);
-        checking.register(crd);
+        checking.register(withoutRevision());
 
-        assertThatThrownBy(() -> checking.register(crd)).hasMessageContaining("kubectl");
+        assertThatThrownBy(() -> checking.register(withoutRevision())).hasMessageContaining("kubectl");
         assertThat(writes()).isZero();
     }
 
@@ -150,10 +157,19 @@ class CrdRegistrarTest {
     void anOperatorWithoutWritePermissionContinuesWithACrdThatDiffers() throws Exception {
         JsonObject old = Json.parse(live("True", "True").replace("\"text\"", "\"words\""));
         api.reply(200, old.toString()).reply(201, "{\"status\":{\"allowed\":false}}");
-        registrar.register(crd);
+        registrar.register(withoutRevision());
 
         assertThat(api.requests).hasSize(2);
     }
+
+@Test
+void aCrdWithARevisionIsRefusedWhileTheInstalledOneLacksAFieldOfItsSpec() {
+api.reply(200, live("True", "True").replace("\"text\"", "\"words\""));
+var checking = new CrdRegistrar(api, scheduler, "tester", CrdPolicy.CHECK);
+
+assertThatThrownBy(() -> checking.register(crd)).hasMessageContaining("lacks v1 .spec.text");
+assertThat(writes()).isZero();
+}
 
     @Test
     void namesThatAreTakenAreReportedClearly() {

@@ -226,7 +226,7 @@ class AdmissionOnClustersIT {
                     .withoutHttpServer();
             install(client, "{apiVersion: v1, kind: Namespace, metadata: {name: own}}");
             install(client, "{apiVersion: v1, kind: ServiceAccount, metadata: {name: websites}}");
-            String roles = operator.rbacManifests().replaceAll("(?s)# Optional.*?(---|$)", "$1");
+            String roles = operator.rbacManifests();
             install(client, roles);
             documents(roles).forEach(role -> install(client, binding(role)));
             var account = asServiceAccount(real, folder);

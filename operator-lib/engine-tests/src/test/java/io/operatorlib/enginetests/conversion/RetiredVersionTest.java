@@ -57,14 +57,12 @@ class RetiredVersionTest {
         sim.close();
     }
 
-    private void run(Operator operator) throws InterruptedException {
-        run(operator, operator.rbacManifests());
-    }
+    
 
     /** Runs a release for a minute. */
-    private void run(Operator operator, String roles) throws InterruptedException {
+    private void run(Operator operator) throws InterruptedException {
         String user = "release-" + ++releases;
-        YamlReader.KUBECTL.objects(roles).forEach(role -> grant(role, user));
+        YamlReader.KUBECTL.objects(operator.rbacManifests()).forEach(role -> grant(role, user));
         var running = new ArrayList<RunningOperator>();
         sim.process(
                 user, () -> server.as(Caller.user(user)), ports -> running.add(operator.start(ports.environment())));
@@ -194,16 +192,5 @@ class RetiredVersionTest {
                 Json.parse("{metadata: {name: extra, ownerReferences: [" + references + "]}}"),
                 "user",
                 false);
-    }
-
-    @Test
-    void anOperatorThatMayNotPatchItsSecretsStillReconciles() throws InterruptedException {
-        Operator operator = retirement.deprecating();
-        run(operator, operator.rbacManifests().replaceAll("(\\[secrets]\\s+verbs: .*), patch", "$1"));
-
-        assertThat(retirement.namingTheOldVersion()).contains("a-login");
-        assertThat(Json.objects(client.get(V2, key("a")), "status", "conditions"))
-                .extracting(condition -> Json.text(condition, "type") + "=" + Json.text(condition, "status"))
-                .contains("Reconciled=True");
     }
 }

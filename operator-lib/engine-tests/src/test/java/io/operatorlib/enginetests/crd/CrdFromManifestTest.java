@@ -133,7 +133,7 @@ class CrdFromManifestTest implements ConversionContract {
     }
 
     @Test
-    void newerDefaultsAddNothingToTheFile() {
+    void anOperatorAddsNoRevisionToTheFile() {
         Crd crd = Crd.fromManifest(THIRD, V2);
         assertThat(Operator.named("pools").crd(crd).crdManifests()).isEqualTo(crd.yaml());
     }

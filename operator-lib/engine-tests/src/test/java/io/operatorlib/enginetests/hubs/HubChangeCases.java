@@ -116,9 +116,10 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
     void aConvertedValueForWhichTheInstalledHubHasNoPlaceStopsEveryWrite() throws InterruptedException {
         record Narrow(@Nullable Integer size) {}
         storeInV1();
-        Crd crd = Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1()));
-        // under an older revision, the operator would not even start
-install(Crd.hub(notes.kind("v2", Narrow.class)).revision(2)
+        // with a revision, the operator would not even start
+Crd crd = Notes.withoutRevision(Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1())));
+        
+install(Crd.hub(notes.kind("v2", Narrow.class))
                 .spoke(CrdVersion.of(notes.v1()))
                 .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
         

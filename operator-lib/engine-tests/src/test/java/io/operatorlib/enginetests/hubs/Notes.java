@@ -1,5 +1,7 @@
 package io.operatorlib.enginetests.hubs;
 
+import io.operatorlib.internal.json.Json;
+import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Plan;
@@ -79,4 +81,11 @@ record Notes(String group) {
     static <S> Controller<S, Status> controller(Kind<S, Status> kind) {
         return Controller.of(kind).reconcile(seen -> Plan.of(new Status(kind.version(), List.of(), null)));
     }
+
+    /** A generated CRD as a file without a revision. */
+static Crd withoutRevision(Crd crd) {
+JsonObject file = Json.parse(crd.json());
+Json.object(file, "metadata").remove("annotations");
+return Crd.fromManifest(file.toString(), crd.kind());
+}
 }

@@ -234,7 +234,7 @@ assertThat(Trial.simulate(program)).isEmpty();
             }
         });
 
-        assertThat(found.map(violation -> violation.rule)).contains("no progress");
+        assertThat(found.map(violation -> violation.rule)).contains("needless waiting");
     }
 
     @Test

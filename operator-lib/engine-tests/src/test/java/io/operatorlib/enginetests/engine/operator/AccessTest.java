@@ -164,9 +164,9 @@ class AccessTest {
         }
     }
 
-    /** What the printed roles allow without their optional rules, for example {@code create leases in own}. */
+    /** What the printed roles allow, for example {@code create leases in own}. */
     private static List<String> grants(Operator operator) {
-        return grants(operator.rbacManifests().replaceAll("(?s)# Optional.*?(---|$)", "$1"));
+        return grants(operator.rbacManifests());
     }
 
     private static List<String> grants(String roles) {
@@ -212,17 +212,16 @@ class AccessTest {
     }
 
     @Test
-    void thePrintedRolesSufficeIfOnlyTheClusterRolesAreBoundAndTheManifestStaysNarrow() {
+    void thePrintedRolesAndTheManifestStayNarrow() {
         var operator = OPERATOR.leaderElection(LeaderElection.lease("greeter"))
                 .webhookServer(ConversionServer.behindService("greeter"));
         String[] wide = {
             "create leases", "get leases", "update leases", "update secrets", "patch secrets", "delete secrets"
         };
 
-        assertThat(grants(operator.rbacManifests())).contains(wide).contains("update leases in default");
+        assertThat(grants(operator.rbacManifests())).contains("update leases in default").doesNotContain(wide);
         assertThat(grants(operator.namespaces(List.of("a")).rbacManifests()))
-                .contains("update leases in a", "patch secrets in a")
-                .doesNotContain(wide);
+                .contains("list secrets in a").doesNotContain("update leases in a", "patch secrets in a").doesNotContain(wide);
         assertThat(grants(operator.installManifest("--image=greeter:1")))
                 .contains("list secrets")
                 .doesNotContain(wide);

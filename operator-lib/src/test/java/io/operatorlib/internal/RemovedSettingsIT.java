@@ -8,7 +8,7 @@ import testsupport.ChildProcess;
 import testsupport.Command;
 
 /** A program in whose environment the variable for other rules is still set. */
-class RemovedSettingsTest {
+class RemovedSettingsIT {
     private static final String VARIABLE = "OPERATOR_LIB_COMPATIBILITY";
 
     /** Prints its roles, for which it needs no cluster. */

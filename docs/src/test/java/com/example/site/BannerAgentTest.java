@@ -82,7 +82,7 @@ class BannerAgentTest {
                 .build();
         var source = (DeclaredPoll.State<SiteSpec, SiteStatus>)
                 ValueInternals.declarationsOf(controller).polls().get(0).source();
-        var banners = (Banners) source.function().observe(seen);
+        var banners = (Banners) source.function().poll(seen);
         assertThat(banners.states()).isEmpty();
     }
 }

@@ -32,10 +32,7 @@ class InvalidNamesTest {
 
         assertRefused("Lease", name, () -> LeaderElection.lease(name));
         assertRefused("namespace", name, () -> LEASE.namespace(name));
-        assertRefused(
-                "namespace",
-                name,
-                () -> Operator.named("pages").namespaces(List.of("a", name)));
+        assertRefused("namespace", name, () -> Operator.named("pages").namespaces(List.of("a", name)));
         assertRefused("namespace", name, () -> SERVER.namespace(name));
         assertRefused("Service", name, () -> ConversionServer.behindService(name));
         assertRefused("Secret", name, () -> SERVER.certificatesFrom(name));
@@ -53,8 +50,7 @@ class InvalidNamesTest {
 
     @Test
     void anOperatorMayHaveAnyNameThatAFieldManagerMayHave() {
-        assertThat(Operator.named("Pages Operator").name())
-                .isEqualTo("Pages Operator");
+        assertThat(Operator.named("Pages Operator").name()).isEqualTo("Pages Operator");
         assertRefused("operator", "printable", () -> Operator.named(" "));
         assertRefused("operator", "printable", () -> Operator.named("pages\n"));
     }

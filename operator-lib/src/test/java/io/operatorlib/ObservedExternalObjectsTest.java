@@ -15,8 +15,7 @@ class ObservedExternalObjectsTest {
     private static final Kind<Spec, Void> TENANT = Kind.of("example.com", "v1", "Tenant", Spec.class, Void.class);
     private static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
 
-    private final Observed.Builder<Spec, Void> tenant =
-            Observed.of(TENANT, "default", "a", new Spec(1));
+    private final Observed.Builder<Spec, Void> tenant = Observed.of(TENANT, "default", "a", new Spec(1));
 
     @Test
     void aKindFindsOnlyTheSuppliedObjects() {
@@ -36,8 +35,7 @@ class ObservedExternalObjectsTest {
 
     @Test
     void aKindThatIsNotSuppliedWithAResourceIsRefusedWithTheRightCalls() {
-        var seen = Observed.of(TENANT, tenant.build().resource())
-                .build();
+        var seen = Observed.of(TENANT, tenant.build().resource()).build();
 
         assertThatThrownBy(() -> QUEUE.find(seen, "orders"))
                 .isInstanceOf(IllegalArgumentException.class)

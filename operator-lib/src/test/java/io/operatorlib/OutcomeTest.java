@@ -62,7 +62,9 @@ class OutcomeTest {
 
     @Test
     void theReasonWaitingMakesAWait() {
-        assertThat(Outcome.Failed.of(EMPTY.waitUntil(false, "it is time"), Cause.OTHER, "Waiting", "").waiting()).isTrue();
+        assertThat(Outcome.Failed.of(EMPTY.waitUntil(false, "it is time"), Cause.OTHER, "Waiting", "")
+                        .waiting())
+                .isTrue();
     }
 
     @Test
@@ -75,12 +77,15 @@ class OutcomeTest {
         assertThat(first.times()).isOne();
         assertThat(repeated.times()).isEqualTo(5);
         assertThat(repeated.since()).isEqualTo(since);
-        assertThat(repeated).isNotEqualTo(first).isEqualTo(forbid(EMPTY.apply(JOB)).repeated(5, since));
+        assertThat(repeated)
+                .isNotEqualTo(first)
+                .isEqualTo(forbid(EMPTY.apply(JOB)).repeated(5, since));
     }
 
     @Test
     void aPlanThatDoesNotNameOneStepIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> forbid(EMPTY.apply(JOB).prune()));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> forbid(EMPTY.apply(JOB).prune()));
         assertThatIllegalArgumentException().isThrownBy(() -> forbid(EMPTY.independently(part -> part.apply(JOB))));
     }
 }

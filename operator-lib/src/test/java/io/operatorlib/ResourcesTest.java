@@ -1,6 +1,5 @@
 package io.operatorlib;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
@@ -11,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
 import io.kubernetes.client.openapi.models.V1ServiceSpec;
 import io.operatorlib.internal.json.Codec;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,9 +56,12 @@ class ResourcesTest {
                         new V1ObjectMeta().name("db-1").namespace("a").uid("u").labels(labels));
         Plan<Void> plan = Plan.withoutStatus();
         assertThat(plan.label(pod, "role", "primary").hasSteps()).isFalse();
-assertThat(plan.label(pod, "other", null).hasSteps()).isFalse();
-assertThat(plan.label(pod, "role", "replica")).isEqualTo(plan.patch(pod, Map.of("metadata", Map.of("labels", Map.of("role", "replica")))));
-assertThat(plan.label(pod, "role", null)).isEqualTo(plan.patch(pod, Map.of("metadata", Map.of("labels", Collections.singletonMap("role", null)))));
+        assertThat(plan.label(pod, "other", null).hasSteps()).isFalse();
+        assertThat(plan.label(pod, "role", "replica"))
+                .isEqualTo(plan.patch(pod, Map.of("metadata", Map.of("labels", Map.of("role", "replica")))));
+        assertThat(plan.label(pod, "role", null))
+                .isEqualTo(plan.patch(
+                        pod, Map.of("metadata", Map.of("labels", Collections.singletonMap("role", null)))));
     }
 
     @Test

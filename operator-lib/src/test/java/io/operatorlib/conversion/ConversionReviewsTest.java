@@ -1,11 +1,11 @@
 package io.operatorlib.conversion;
 
-import io.operatorlib.internal.webhook.ConversionReviews;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

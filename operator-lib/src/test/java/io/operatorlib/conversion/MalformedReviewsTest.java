@@ -1,6 +1,5 @@
 package io.operatorlib.conversion;
 
-import io.operatorlib.internal.webhook.ConversionReviews;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -9,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.tls.Certificates;
 import io.operatorlib.internal.tls.ClientSslContext;
 import io.operatorlib.internal.tls.Credential;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;

@@ -1,12 +1,12 @@
 package io.operatorlib.internal.crd;
 
-import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.crd.Crd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.VirtualScheduler;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ScriptedApi;
@@ -39,13 +39,13 @@ class CrdRegistrarTest {
     }
 
     /** The same CRD from a file that has no revision. With one, a field that the installed CRD lacks stops the operator. */
-private Crd withoutRevision() {
-JsonObject file = Json.parse(crd.json());
-Json.object(file, "metadata").remove("annotations");
-return Crd.fromManifest(file.toString(), crd.kind());
-}
+    private Crd withoutRevision() {
+        JsonObject file = Json.parse(crd.json());
+        Json.object(file, "metadata").remove("annotations");
+        return Crd.fromManifest(file.toString(), crd.kind());
+    }
 
-private long writes() {
+    private long writes() {
         return api.requests.stream().filter(r -> r.method().mutating()).count();
     }
 
@@ -162,14 +162,14 @@ private long writes() {
         assertThat(api.requests).hasSize(2);
     }
 
-@Test
-void aCrdWithARevisionIsRefusedWhileTheInstalledOneLacksAFieldOfItsSpec() {
-api.reply(200, live("True", "True").replace("\"text\"", "\"words\""));
-var checking = new CrdRegistrar(api, scheduler, "tester", CrdPolicy.CHECK);
+    @Test
+    void aCrdWithARevisionIsRefusedWhileTheInstalledOneLacksAFieldOfItsSpec() {
+        api.reply(200, live("True", "True").replace("\"text\"", "\"words\""));
+        var checking = new CrdRegistrar(api, scheduler, "tester", CrdPolicy.CHECK);
 
-assertThatThrownBy(() -> checking.register(crd)).hasMessageContaining("lacks v1 .spec.text");
-assertThat(writes()).isZero();
-}
+        assertThatThrownBy(() -> checking.register(crd)).hasMessageContaining("lacks v1 .spec.text");
+        assertThat(writes()).isZero();
+    }
 
     @Test
     void namesThatAreTakenAreReportedClearly() {

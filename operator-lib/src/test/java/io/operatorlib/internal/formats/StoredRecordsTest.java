@@ -1,12 +1,12 @@
 package io.operatorlib.internal.formats;
 
-import io.operatorlib.internal.kube.Names;
-import io.operatorlib.internal.kube.KindRef;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

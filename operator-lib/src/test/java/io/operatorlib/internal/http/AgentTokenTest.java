@@ -32,13 +32,13 @@ class AgentTokenTest {
         @Override
         public void run() {}
 
-@Override
-public void stop() {}
+        @Override
+        public void stop() {}
 
-@Override
-public boolean alive() {
-return true;
-}
+        @Override
+        public boolean alive() {
+            return true;
+        }
 
         @Override
         public Optional<?> state(long revision) {

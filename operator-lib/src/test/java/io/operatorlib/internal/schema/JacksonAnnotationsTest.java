@@ -301,24 +301,29 @@ class JacksonAnnotationsTest {
     }
 
     static final class AccountBean {
-@JsonProperty("account_id")
-String accountId = "17";
+        @JsonProperty("account_id")
+        String accountId = "17";
 
-@JsonIgnore
-String etag = "v3";
-}
+        @JsonIgnore
+        String etag = "v3";
+    }
 
-@Test
-void aBeanIsWrittenWithItsAnnotatedNamesAndReadUnderBoth() {
-assertThat(Codec.SHARED.encode(new AccountBean())).hasToString("{\"account_id\":\"17\"}");
-assertThat(Codec.SHARED.decode(AccountBean.class, "{\"accountId\":\"1\"}").accountId).isEqualTo("1");
-assertThat(Codec.SHARED.decode(AccountBean.class, "{\"account_id\":\"2\"}").accountId).isEqualTo("2");
-}
+    @Test
+    void aBeanIsWrittenWithItsAnnotatedNamesAndReadUnderBoth() {
+        assertThat(Codec.SHARED.encode(new AccountBean())).hasToString("{\"account_id\":\"17\"}");
+        assertThat(Codec.SHARED.decode(AccountBean.class, "{\"accountId\":\"1\"}").accountId)
+                .isEqualTo("1");
+        assertThat(Codec.SHARED.decode(AccountBean.class, "{\"account_id\":\"2\"}").accountId)
+                .isEqualTo("2");
+    }
 
-record NamedPeer(@JsonProperty("host_name") String hostName) {}
+    record NamedPeer(@JsonProperty("host_name") String hostName) {}
 
-@Test
-void theAnnotatedNameWinsIfAnObjectHasBoth() {
-assertThat(Codec.SHARED.decode(NamedPeer.class, Json.parse("{hostName: old, host_name: new}")).hostName()).isEqualTo("new");
-}
+    @Test
+    void theAnnotatedNameWinsIfAnObjectHasBoth() {
+        assertThat(Codec.SHARED
+                        .decode(NamedPeer.class, Json.parse("{hostName: old, host_name: new}"))
+                        .hostName())
+                .isEqualTo("new");
+    }
 }

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.webhook;
 
-import io.operatorlib.admission.AdmissionInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,10 +7,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Kind;
+import io.operatorlib.admission.AdmissionInternals;
 import io.operatorlib.admission.AdmissionRequest;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
-import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.internal.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,7 +45,9 @@ class AdmissionReviewsTest {
     }
 
     private static JsonObject ask(AdmissionWebhook<Spec> webhook, String changes) {
-        var phase = AdmissionInternals.settingsOf(webhook).defaulter().isPresent() ? AdmissionPhase.DEFAULT : AdmissionPhase.VALIDATE;
+        var phase = AdmissionInternals.settingsOf(webhook).defaulter().isPresent()
+                ? AdmissionPhase.DEFAULT
+                : AdmissionPhase.VALIDATE;
         return Json.object(
                 Json.parse(new AdmissionReviews(List.of(webhook))
                         .answer(phase, review(changes).toString())),

@@ -183,10 +183,7 @@ class PodEditsTest {
     }
 
     @Test
-    
     void reinvokedNeedsEdits() {
         assertThatThrownBy(PODS::reinvoked).hasMessageContaining("edits(...)");
-        
-        
     }
 }

@@ -82,7 +82,6 @@ class SelectedObjectsTest {
     }
 
     @Test
-    
     void mistakesInTheSetupSayWhatToDo() {
         var labelled = PODS.withLabel("a");
         var custom = Kind.of("example.com", "v1", "Shop", String.class, Void.class);

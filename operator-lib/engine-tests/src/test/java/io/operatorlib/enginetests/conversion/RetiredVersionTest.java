@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.operatorlib.Operator;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.crd.CrdVersion;
@@ -19,6 +18,7 @@ import io.operatorlib.internal.engine.crds.migration.MigrationScope;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.apiserver.ApiServer;
@@ -56,8 +56,6 @@ class RetiredVersionTest {
     void close() {
         sim.close();
     }
-
-    
 
     /** Runs a release for a minute. */
     private void run(Operator operator) throws InterruptedException {

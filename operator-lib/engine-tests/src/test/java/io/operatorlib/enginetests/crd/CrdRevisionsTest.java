@@ -60,7 +60,7 @@ class CrdRevisionsTest {
 
     @Test
     void aChangedSchemaNeedsAHigherRevisionThatIsRecorded() {
-        
+
         verify(OLD);
         verify(OLD.revision(1));
         assertFails(NEW.revision(1), "set .revision(2)");

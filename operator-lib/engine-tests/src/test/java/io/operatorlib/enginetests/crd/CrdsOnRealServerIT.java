@@ -3,8 +3,8 @@ package io.operatorlib.enginetests.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.crd.Crd;
-import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.contract.KubeApiServerProcess;

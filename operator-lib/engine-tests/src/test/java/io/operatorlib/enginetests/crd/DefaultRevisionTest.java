@@ -1,8 +1,8 @@
 package io.operatorlib.enginetests.crd;
 
-import com.google.gson.JsonObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -10,8 +10,8 @@ import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.enginetests.conversion.Websites;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.formats.SchemaRevision;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
@@ -24,16 +24,19 @@ class DefaultRevisionTest {
     private static final Crd CRD = Crd.hub(Websites.V2);
 
     @Test
-void aCrdWithoutARevisionGetsTheFirst() {
-assertThat(Operator.named("websites").crd(CRD).crdManifests()).isEqualTo(CRD.revision(1).yaml());
-assertThat(Operator.named("websites").crd(CRD.revision(4)).crdManifests()).isEqualTo(CRD.revision(4).yaml());
-}
+    void aCrdWithoutARevisionGetsTheFirst() {
+        assertThat(Operator.named("websites").crd(CRD).crdManifests())
+                .isEqualTo(CRD.revision(1).yaml());
+        assertThat(Operator.named("websites").crd(CRD.revision(4)).crdManifests())
+                .isEqualTo(CRD.revision(4).yaml());
+    }
 
     @ParameterizedTest
     @CsvSource({"APPLY, 1", "CHECK, 0"})
     void anOperatorReconcilesUnderAnInstalledCrdWithoutARevision(CrdPolicy policy, int installedRevision)
             throws InterruptedException {
-        Operator release = Operator.named("websites").crd(CRD)
+        Operator release = Operator.named("websites")
+                .crd(CRD)
                 .crdPolicy(policy)
                 .controller(Controller.of(Websites.V2)
                         .reconcile(
@@ -41,8 +44,8 @@ assertThat(Operator.named("websites").crd(CRD.revision(4)).crdManifests()).isEqu
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             JsonObject installed = Json.parse(CRD.json());
-Json.object(installed, "metadata").remove("annotations"); // as release 0.2.0 has installed it
-cluster.create(installed);
+            Json.object(installed, "metadata").remove("annotations"); // as release 0.2.0 has installed it
+            cluster.create(installed);
             sim.pass(Duration.ofSeconds(5));
             cluster.create(Websites.V2, "a", new Websites.Site(0, List.of(), null));
             for (int replicas : List.of(1, 2)) {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.Operator;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.Operator;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -44,10 +44,8 @@ record ManifestsOfTwoReleases(KubeApi api) {
         var webhook = ConversionServer.at("https://" + host + ":19443", "apps")
                 .namespace("default")
                 .converting(Conversion.hub(APP).spoke(OLD, spec -> spec, spec -> spec));
-        String manifest = Operator.named("apps")
-                .crd(converted)
-                .webhookServer(webhook)
-                .crdManifests();
+        String manifest =
+                Operator.named("apps").crd(converted).webhookServer(webhook).crdManifests();
         apply(CRDS, manifest);
         // the API server's own writes to a new CRD are over when it is established
         new CrdRegistrar(api, scheduler, "apps", CrdPolicy.CHECK).register(converted);

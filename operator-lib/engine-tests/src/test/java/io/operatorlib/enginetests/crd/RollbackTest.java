@@ -103,10 +103,10 @@ class RollbackTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 1.0.0, 10, 1.0.0", "1, 1.0.0-rc.1, 2, 1.0.0-SNAPSHOT",  "1, 1.0.0, 1, 1.1.0"})
+    @CsvSource({"9, 1.0.0, 10, 1.0.0", "1, 1.0.0-rc.1, 2, 1.0.0-SNAPSHOT", "1, 1.0.0, 1, 1.1.0"})
     void theNewerCrdStaysAndTheOlderOperatorIsReady(int oldRevision, String oldRelease, int revision, String release)
             throws Exception {
-        
+
         try (var world = new World()) {
             replaceOperator(world, mark(OLD, oldRevision, oldRelease));
             replaceOperator(world, mark(NEW, revision, release));

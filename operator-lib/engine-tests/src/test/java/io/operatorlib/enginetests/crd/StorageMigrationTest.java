@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.crd.Maximum;
 import io.operatorlib.crd.Rule;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.engine.crds.migration.StorageMigration;
-import io.operatorlib.Operator;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.Operator;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.Maximum;
 import io.operatorlib.internal.crd.CrdException;
 import io.operatorlib.internal.crd.CrdRegistrar;
-import io.operatorlib.crd.Maximum;
-import io.operatorlib.Operator;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -122,8 +122,7 @@ class TwoReleasesTest {
             var running = new ArrayList<RunningOperator>();
             sim.operator(
                     () -> server.as(Caller.ADMIN),
-                    ports -> running.add(
-                            Operator.named("operator").crd(other).start(ports.environment())));
+                    ports -> running.add(Operator.named("operator").crd(other).start(ports.environment())));
 
             sim.eventually(
                     Duration.ofMinutes(1),

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
-import io.operatorlib.Plan;
 import io.operatorlib.Operator;
+import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.json.Json;
@@ -199,8 +199,7 @@ class EventsTest {
             Caller greeter = Caller.user("greeter");
             var use = world.server.roleUse(greeter);
             world.sim.operator(() -> world.server.as(greeter), ports -> {
-                var unused =
-                        Operator.named("greeter").controller(warning()).start(ports.environment());
+                var unused = Operator.named("greeter").controller(warning()).start(ports.environment());
             });
             world.greet("hello", "a");
             for (String page : List.of("a", "b", "a")) {

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.engine;
 
-import io.operatorlib.ValueInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.ActionRejectedException;
@@ -9,6 +8,7 @@ import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.testing.ApiFault;

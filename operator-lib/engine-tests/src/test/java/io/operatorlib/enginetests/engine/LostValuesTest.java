@@ -70,10 +70,7 @@ class LostValuesTest {
                     settings.get("retentionBytes").getAsLong()));
         });
         var cluster = SimCluster.running(
-                sim,
-                ports -> Operator.named("apps")
-                        .crd(Crd.hub(kind))
-                        .controller(controller));
+                sim, ports -> Operator.named("apps").crd(Crd.hub(kind)).controller(controller));
         sim.pass(MINUTE);
 
         cluster.create("/apis/example.com/v1/namespaces/default/apps", """
@@ -91,11 +88,10 @@ class LostValuesTest {
         List<Integer> seenBytes = new ArrayList<>();
         var cluster = SimCluster.running(
                 sim,
-                ports -> Operator.named("apps")
-                        .controller(Controller.of(APP).reconcile(seen -> {
-                            seenBytes.add(seen.spec().bytes());
-                            return Plan.of(new Status(seen.spec().bytes()));
-                        })));
+                ports -> Operator.named("apps").controller(Controller.of(APP).reconcile(seen -> {
+                    seenBytes.add(seen.spec().bytes());
+                    return Plan.of(new Status(seen.spec().bytes()));
+                })));
         createWideCrd(cluster);
         cluster.create(APP, "a", new Spec(1));
         cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000000}}");

@@ -3,8 +3,8 @@ package io.operatorlib.enginetests.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
-import io.operatorlib.Plan;
 import io.operatorlib.Operator;
+import io.operatorlib.Plan;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import java.time.Duration;
 import java.util.ArrayList;

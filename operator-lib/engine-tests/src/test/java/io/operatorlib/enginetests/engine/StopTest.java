@@ -3,10 +3,10 @@ package io.operatorlib.enginetests.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
+import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.Operator;
 import io.operatorlib.internal.engine.monitor.ForwardingScheduler;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Caller;

@@ -14,8 +14,8 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
-import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.engine.crds.migration.StorageMigration;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -117,16 +117,13 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
         record Narrow(@Nullable Integer size) {}
         storeInV1();
         // with a revision, the operator would not even start
-Crd crd = Notes.withoutRevision(Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1())));
-        
-install(Crd.hub(notes.kind("v2", Narrow.class))
+        Crd crd = Notes.withoutRevision(Crd.hub(notes.v2()).spoke(CrdVersion.of(notes.v1())));
+
+        install(Crd.hub(notes.kind("v2", Narrow.class))
                 .spoke(CrdVersion.of(notes.v1()))
                 .convertedBy(ConversionWebhook.url(route(notes.conversionFor(crd)))));
-        
-        upgrade(converting(crd)
-                
-                .crdPolicy(CrdPolicy.CHECK)
-                .controller(Notes.controller(notes.v2())));
+
+        upgrade(converting(crd).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
 
         awaitReconciledIn("v2", "plain");
         assertThatMigrationStops(crd, "default/full: .spec.message of v1 would be lost in v2");

@@ -141,9 +141,13 @@ interface NarrowingCases {
         var v1 = site().notes.v1();
         site().register(Notes.withoutRevision(Crd.hub(v1)));
         site().await(() -> site().create("full", "message: hello"));
-        site().register(Notes.withoutRevision(Crd.hub(site().notes.kind("v1", Bounded.class))).acceptNarrowing(1));
+        site().register(Notes.withoutRevision(Crd.hub(site().notes.kind("v1", Bounded.class)))
+                .acceptNarrowing(1));
         Crd next = Crd.fromManifest(
-                Notes.withoutRevision(Crd.hub(site().notes.kind("v1", Patterned.class))).json().replace("^h", "^(?P<first>h)"), v1);
+                Notes.withoutRevision(Crd.hub(site().notes.kind("v1", Patterned.class)))
+                        .json()
+                        .replace("^h", "^(?P<first>h)"),
+                v1);
 
         assertThatThrownBy(() -> site().register(next.acceptNarrowing(1)))
                 .hasMessageContaining("add .acceptNarrowing(2)");

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.hubs;
 
-import io.operatorlib.internal.json.Json;
 import com.google.gson.JsonObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
@@ -8,6 +7,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.internal.json.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -83,9 +83,9 @@ record Notes(String group) {
     }
 
     /** A generated CRD as a file without a revision. */
-static Crd withoutRevision(Crd crd) {
-JsonObject file = Json.parse(crd.json());
-Json.object(file, "metadata").remove("annotations");
-return Crd.fromManifest(file.toString(), crd.kind());
-}
+    static Crd withoutRevision(Crd crd) {
+        JsonObject file = Json.parse(crd.json());
+        Json.object(file, "metadata").remove("annotations");
+        return Crd.fromManifest(file.toString(), crd.kind());
+    }
 }

@@ -14,8 +14,8 @@ import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdInternals;
-import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -117,8 +117,7 @@ interface PromotionCases {
             throw new IllegalArgumentException("keep v1");
         };
 
-        assertThatThrownBy(() ->
-                        site().register(new CrdInternals(promoted).withUse(false, Optional.of(toHub))))
+        assertThatThrownBy(() -> site().register(new CrdInternals(promoted).withUse(false, Optional.of(toHub))))
                 .hasMessageContaining("keep v1");
 
         assertThat(converted)
@@ -151,13 +150,11 @@ interface PromotionCases {
     default void aResourceInAnUnwatchedNamespaceStopsThePromotion() throws InterruptedException {
         storeUnconvertible();
         Operator operator = site().converting(site().notes.promoted())
-                .controller(Notes.controller(site().notes.v2()))
-                ;
+                .controller(Notes.controller(site().notes.v2()));
         Operator elsewhere = operator.namespaces(List.of("kube-system"));
 
         assertThatPromotionWaits(operator.namespaces(List.of("kube-system", "default")));
         assertThatPromotionWaits(elsewhere);
-        
     }
 
     @Test
@@ -166,7 +163,6 @@ interface PromotionCases {
         Operator operator = site().converting(site().notes.promoted());
 
         assertThatPromotionWaits(operator);
-        
     }
 
     private void assertThatPromotionWaits(Operator operator) throws InterruptedException {
@@ -221,8 +217,7 @@ interface PromotionCases {
     @Test
     default void aHubMayLackAFieldOfAComputedStatusButNotOfAPlainOne() throws InterruptedException {
         var hub = site().notes.kind("v2", Notes.OldSpec.class);
-        Operator withoutController =
-                site().operator(storePhaseThatTheHubLacks());
+        Operator withoutController = site().operator(storePhaseThatTheHubLacks());
         Operator next = withoutController.controller(Notes.controller(hub));
 
         for (Operator refused : List.of(

@@ -3,11 +3,11 @@ package io.operatorlib.enginetests.hubs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.operatorlib.Operator;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.Operator;
 import io.operatorlib.testing.CrdRevisions;
 import io.operatorlib.testing.internal.revisions.ReleaseCheck;
 import java.io.IOException;

@@ -74,12 +74,10 @@ class GeneratedManifestTest {
 
     @Test
     void admissionIsClosedUnlessTheInstallationOpensIt() {
-        
 
         assertThat(listsWebhooks(FULL)).isTrue();
         assertThat(listsWebhooks(FULL.installation(FULL.installation().withOpenAdmission())))
                 .isFalse();
-        
     }
 
     @Test
@@ -147,8 +145,8 @@ class GeneratedManifestTest {
 
     @Test
     void plansMayPatchTheResourcesOfTheOperatorsOwnCrdsOnly() {
-        var foreign = Operator.named("web")
-                .controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
+        var foreign =
+                Operator.named("web").controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
 
         assertThat(grants(PLAIN.installManifest())).contains("patch websites");
         assertThat(grants(foreign.installManifest("--image=a"))).doesNotContain("patch websites");

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.install;
 
-import io.operatorlib.enginetests.EarlierLibrary;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
@@ -21,6 +20,7 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.enginetests.EarlierLibrary;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
@@ -110,14 +110,18 @@ final class RoomOperator {
     }
 
     public static void main(String[] arguments) {
-        
+
         boolean promoted = System.getProperty("hub").equals("v2");
         var hub = promoted ? V2 : V1;
         var spoke = promoted ? V1 : V2;
         var conversion =
                 Conversion.hub(hub).spoke(spoke, promoted ? RoomOperator::refuseTypo : spec -> spec, spec -> spec);
         var broker = ExternalSystem.of(hub, "example.com/broker", Meta::name)
-                .kind(EarlierLibrary.hasMethod(ExternalKind.class, "identifiedBy") ? TOPIC.identifiedBy(Topic::id) : TOPIC, new Broker())
+                .kind(
+                        EarlierLibrary.hasMethod(ExternalKind.class, "identifiedBy")
+                                ? TOPIC.identifiedBy(Topic::id)
+                                : TOPIC,
+                        new Broker())
                 .keptIf(room -> false)
                 .interval(Duration.ofSeconds(1));
         EarlierLibrary.createOperator(NAME)

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 /** The arguments of a fencing policy. {@link FencingPolicyIT} applies one to a real kube-apiserver. */
 class FencingPolicyTest {
     @Test
-    
     void theNameOfAPolicyHasTheNamespaceOfItsLease() {
         var policy = FencingPolicy.of(LeaderElection.lease("writer").namespace("shop"), "shop:writer");
         assertThat(policy.yaml()).contains("name: shop.writer-fence\n", "policyName: shop.writer-fence\n");

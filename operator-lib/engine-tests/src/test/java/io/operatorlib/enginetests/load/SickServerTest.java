@@ -168,20 +168,27 @@ class SickServerTest {
     }
 
     /** The limits are what release 0.5.0 reached with its fixed numbers of workers and polls. */
-@ParameterizedTest
-@CsvSource({"false, 20, false, 28", "false, 100, false, 32", "true, 20, false, 16", "true, 100, false, 16", "false, 40, true, 16", "true, 40, true, 8"})
+    @ParameterizedTest
+    @CsvSource({
+        "false, 20, false, 28",
+        "false, 100, false, 32",
+        "true, 20, false, 16",
+        "true, 100, false, 16",
+        "false, 40, true, 16",
+        "true, 40, true, 8"
+    })
     void aBlockingClientHasFewCallsOpen(boolean declaresServers, int count, boolean edits, int limit) {
-start(count, declaresServers);
-listingsOf("east").fallSick(Health.BLOCKS, ofSeconds(edits ? 45 : 100));
+        start(count, declaresServers);
+        listingsOf("east").fallSick(Health.BLOCKS, ofSeconds(edits ? 45 : 100));
 
-for (int round = 0; round < 12; round++) {
-if (edits) {
-crowd.editAll();
-}
-crowd.pass(32);
-}
+        for (int round = 0; round < 12; round++) {
+            if (edits) {
+                crowd.editAll();
+            }
+            crowd.pass(32);
+        }
 
-assertThat(listingsOf("east").mostOpen).isBetween(1, limit);
+        assertThat(listingsOf("east").mostOpen).isBetween(1, limit);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.load;
 
-import java.util.function.UnaryOperator;
 import static io.operatorlib.enginetests.load.Crowd.OTHER;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -19,6 +18,7 @@ import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.SimPorts;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,9 +150,10 @@ class SlowApiServerTest {
     private record Start(Duration took, long leaders) {}
 
     /** The server works on one request at a time, in the order of their arrival, also on those that their client has given up. */
-    private static Start startOnOverloadedServer(UnaryOperator<Controller<Crowd.Spec, Crowd.Status>> limit, Duration perRequest) {
+    private static Start startOnOverloadedServer(
+            UnaryOperator<Controller<Crowd.Spec, Crowd.Status>> limit, Duration perRequest) {
         try (var crowd = new Crowd()) {
-            
+
             elect(crowd);
             crowd.start(scheduler -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
             long leaders = countLeaders(crowd);
@@ -172,7 +173,8 @@ class SlowApiServerTest {
     @ParameterizedTest
     @ValueSource(ints = {30, 100, 200, 400})
     void anOverloadedServerIsNoWorseOffThanWithFourWorkers(int millisPerRequest) {
-        Start limited = startOnOverloadedServer(controller -> controller.workers(4), Duration.ofMillis(millisPerRequest));
+        Start limited =
+                startOnOverloadedServer(controller -> controller.workers(4), Duration.ofMillis(millisPerRequest));
         Start usual = startOnOverloadedServer(controller -> controller, Duration.ofMillis(millisPerRequest));
 
         assertThat(limited.took()).isLessThan(ofMinutes(10));

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.load;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.operatorlib.enginetests.load.Crowd.APP;
 import static io.operatorlib.enginetests.load.Crowd.OTHER;
 import static java.time.Duration.ofDays;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
 
@@ -131,8 +131,8 @@ class SlowPollsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 8, 20})
-    void aStatedNumberOfPollsIsAHardLimitAlsoForThoseAfterTheirDeadline( int limit) {
-        
+    void aStatedNumberOfPollsIsAHardLimitAlsoForThoseAfterTheirDeadline(int limit) {
+
         start(40, controller -> controller.concurrentPolls(limit));
         server.fallSick(Health.BLOCKS, ofSeconds(20));
 

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.network;
 
-import io.operatorlib.enginetests.EarlierLibrary;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
@@ -12,6 +11,7 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.enginetests.EarlierLibrary;
 import io.operatorlib.leader.LeaderElection;
 import java.util.Map;
 
@@ -33,7 +33,7 @@ final class PageOperator {
 
     /** Without a CRD, webhooks and an election. */
     static Operator plain() {
-        
+
         return EarlierLibrary.createOperator(NAME)
                 .controller(Controller.of(PAGE)
                         .owns(V1ConfigMap.class)

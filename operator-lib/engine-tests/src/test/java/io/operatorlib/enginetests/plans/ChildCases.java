@@ -117,34 +117,40 @@ interface ChildCases {
     }
 
     @Test
-default void nothingIsPrunedThatWaitsOrIsKeptOrLacksItsReplacement() {
- shop().start(Controller.of(APP).owns(V1ConfigMap.class).reconcile(seen -> maps(seen, text(seen))
-  .waitUntil(text(seen).contains("go"), "the test goes on")
-  .and(maps(seen, "late"))
-  .keep(new V1ConfigMap().metadata(new V1ObjectMeta().name("a-kept")))
-  .prune()));
- shop().declare("a", "kept");
- assertThat(existing(MAPS, "a-late")).isEmpty();
- shop().declare("a", "go");
- shop().declare("a", "INVALID");
- assertThat(existing(MAPS, "a-go")).hasSize(1);
- shop().declare("a", "x");
- assertThat(existing(MAPS, "a-go", "a-kept", "a-late")).hasSize(3);
+    default void nothingIsPrunedThatWaitsOrIsKeptOrLacksItsReplacement() {
+        shop().start(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .reconcile(seen -> maps(seen, text(seen))
+                        .waitUntil(text(seen).contains("go"), "the test goes on")
+                        .and(maps(seen, "late"))
+                        .keep(new V1ConfigMap().metadata(new V1ObjectMeta().name("a-kept")))
+                        .prune()));
+        shop().declare("a", "kept");
+        assertThat(existing(MAPS, "a-late")).isEmpty();
+        shop().declare("a", "go");
+        shop().declare("a", "INVALID");
+        assertThat(existing(MAPS, "a-go")).hasSize(1);
+        shop().declare("a", "x");
+        assertThat(existing(MAPS, "a-go", "a-kept", "a-late")).hasSize(3);
 
- shop().declare("a", "go-on");
- assertThat(existing(MAPS, "a-go", "a-kept", "a-late")).containsExactly("a-kept", "a-late");
-}
+        shop().declare("a", "go-on");
+        assertThat(existing(MAPS, "a-go", "a-kept", "a-late")).containsExactly("a-kept", "a-late");
+    }
 
     @Test
     default void anIndependentFailureStopsOnlyItsOwnStepsAndKeepsTheFinalizer() {
         shop().create(MAPS, "{'metadata':{'name':'a-taken'}}");
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
-                .cleanup("example.com/f", seen -> Plan.of(Status.of("ending")).independently(part -> part.apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD")))))
-.reconcile(seen -> Plan.<Status>withoutStatus()
-                                .independently(maps(seen, "INVALID after").remember("done", "yes"))
-                                .independently(maps(seen, "taken later"))
-                                .and(maps(seen, "main"))));
+                .cleanup(
+                        "example.com/f",
+                        seen -> Plan.of(Status.of("ending"))
+                                .independently(
+                                        part -> part.apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD")))))
+                .reconcile(seen -> Plan.<Status>withoutStatus()
+                        .independently(maps(seen, "INVALID after").remember("done", "yes"))
+                        .independently(maps(seen, "taken later"))
+                        .and(maps(seen, "main"))));
         shop().declare("a", "");
         assertThat(existing(MAPS, "a-after", "a-later", "a-main")).containsExactly("a-main");
         assertThat(Json.object(shop().get(APPS, "a"), "metadata", "annotations").keySet())
@@ -158,7 +164,7 @@ default void nothingIsPrunedThatWaitsOrIsKeptOrLacksItsReplacement() {
         shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
         shop().await("the failure", () -> shop().said("a", "Reconciled").contains("BAD"));
         assertThat(existing(MAPS, "a-main")).hasSize(1);
-assertThat(shop().get(APPS, "a").toString()).contains("example.com/f");
+        assertThat(shop().get(APPS, "a").toString()).contains("example.com/f");
     }
 
     private void generateKeysOfTheSpec() {

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.plans;
 
-import io.operatorlib.Reconciler;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
 import static io.operatorlib.enginetests.plans.Workshop.APPS;
 import static io.operatorlib.enginetests.plans.Workshop.MAPS;
@@ -18,6 +17,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
 import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
@@ -37,21 +37,24 @@ interface CleanupCases {
     Workshop shop();
 
     private AtomicInteger deleteWith(Reconciler<Spec, Status> cleanup) {
- return deleteWith(seen -> nothing(), cleanup);
-}
+        return deleteWith(seen -> nothing(), cleanup);
+    }
 
-/** Creates a resource and deletes it. Returns how often {@link DropUser} has run. */
-private AtomicInteger deleteWith(Reconciler<Spec, Status> reconciler, Reconciler<Spec, Status> cleanup) {
- var dropped = new AtomicInteger();
- shop().start(Controller.of(APP).owns(V1Job.class).owns(V1Secret.class).owns(V1ConfigMap.class)
-  .handles(Notify.class, (action, seen, context) -> {})
-  .handles(DropUser.class, (action, seen, context) -> dropped.incrementAndGet())
-  .cleanup(FINALIZER, cleanup)
-  .reconcile(reconciler));
- shop().declare("a", "");
- shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
- return dropped;
-}
+    /** Creates a resource and deletes it. Returns how often {@link DropUser} has run. */
+    private AtomicInteger deleteWith(Reconciler<Spec, Status> reconciler, Reconciler<Spec, Status> cleanup) {
+        var dropped = new AtomicInteger();
+        shop().start(Controller.of(APP)
+                .owns(V1Job.class)
+                .owns(V1Secret.class)
+                .owns(V1ConfigMap.class)
+                .handles(Notify.class, (action, seen, context) -> {})
+                .handles(DropUser.class, (action, seen, context) -> dropped.incrementAndGet())
+                .cleanup(FINALIZER, cleanup)
+                .reconcile(reconciler));
+        shop().declare("a", "");
+        shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
+        return dropped;
+    }
 
     private static Plan<Status> nothing() {
         return Plan.of(Status.of(""));
@@ -76,7 +79,8 @@ private AtomicInteger deleteWith(Reconciler<Spec, Status> reconciler, Reconciler
 
     @Test
     default void theFinalizerStaysWhileTheCleanupWaits() {
-        var dropped = deleteWith(seen -> nothing().waitUntil(text(seen).equals("go"), "the test goes on").run(new DropUser()));
+        var dropped = deleteWith(seen ->
+                nothing().waitUntil(text(seen).equals("go"), "the test goes on").run(new DropUser()));
         shop().awaitOutcome("False Waiting");
 
         shop().submit("a", "go");
@@ -87,7 +91,9 @@ private AtomicInteger deleteWith(Reconciler<Spec, Status> reconciler, Reconciler
 
     @Test
     default void aPartThatHasAlwaysWaitedDoesNotBlockTheDeletion() {
-        var dropped = deleteWith(seen -> nothing().waitUntil(false, "it is time").apply(backup(seen)), seen -> nothing().run(new DropUser()));
+        var dropped = deleteWith(
+                seen -> nothing().waitUntil(false, "it is time").apply(backup(seen)),
+                seen -> nothing().run(new DropUser()));
 
         awaitDeletion();
         assertThat(dropped).hasPositiveValue();
@@ -96,7 +102,7 @@ private AtomicInteger deleteWith(Reconciler<Spec, Status> reconciler, Reconciler
     @Test
     default void aJobWithAnotherInputForTheDeletionKeepsTheFinalizer() {
         Reconciler<Spec, Status> backUp = seen -> nothing().apply(backup(seen).oncePer("" + seen.deleting()));
-deleteWith(backUp, backUp);
+        deleteWith(backUp, backUp);
 
         shop().awaitOutcome("False");
         assertThat(shop().get(APPS, "a").toString()).contains(FINALIZER);
@@ -104,7 +110,9 @@ deleteWith(backUp, backUp);
 
     @Test
     default void aLastBackupRunsWithItsChildrenBeforeTheResourceGoes() {
-        deleteWith(seen -> nothing().apply(new V1ConfigMap().metadata(seen.childMeta("script"))).apply(backup(seen)));
+        deleteWith(seen -> nothing()
+                .apply(new V1ConfigMap().metadata(seen.childMeta("script")))
+                .apply(backup(seen)));
         shop().awaitOutcome("False Waiting");
         assertThat(shop().get(MAPS, "a-script").isEmpty()).isFalse();
 
@@ -122,11 +130,12 @@ deleteWith(backUp, backUp);
 
     @Test
     default void aRetainedSecretThatTheCleanupDeletesIsNotGeneratedAgain() {
-        Reconciler<Spec, Status> generate = seen -> nothing().generate(RecoveryCases.credentials(seen, "login").retained());
-deleteWith(generate, seen -> {
-var plan = generate.reconcile(seen);
-return seen.owned(V1Secret.class, "a-login").map(plan::delete).orElse(plan);
-});
+        Reconciler<Spec, Status> generate = seen ->
+                nothing().generate(RecoveryCases.credentials(seen, "login").retained());
+        deleteWith(generate, seen -> {
+            var plan = generate.reconcile(seen);
+            return seen.owned(V1Secret.class, "a-login").map(plan::delete).orElse(plan);
+        });
 
         awaitDeletion();
         assertThat(shop().get(ChildCases.SECRETS, "a-login").keySet()).isEmpty();
@@ -134,7 +143,9 @@ return seen.owned(V1Secret.class, "a-login").map(plan::delete).orElse(plan);
 
     @Test
     default void aCleanupThatForgetsAValueEnds() {
-        var dropped = deleteWith(seen -> nothing().remember("user", "a"), seen -> nothing().run(new DropUser()).forget("user"));
+        var dropped = deleteWith(
+                seen -> nothing().remember("user", "a"),
+                seen -> nothing().run(new DropUser()).forget("user"));
 
         awaitDeletion();
         assertThat(dropped).hasPositiveValue();
@@ -143,8 +154,8 @@ return seen.owned(V1Secret.class, "a-login").map(plan::delete).orElse(plan);
     @Test
     default void aJobThatTheCleanupCreatesIsAwaited() {
         deleteWith(seen -> nothing()
-                                .create(new V1ConfigMap().metadata(seen.childMeta("script")))
-                                .create(job(seen)));
+                .create(new V1ConfigMap().metadata(seen.childMeta("script")))
+                .create(job(seen)));
         shop().awaitOutcome("False Waiting");
         shop().declare("a", "again");
         assertThat(shop().said("a", "Reconciled")).startsWith("False Waiting");
@@ -168,7 +179,8 @@ return seen.owned(V1Secret.class, "a-login").map(plan::delete).orElse(plan);
 
     @Test
     default void anActionWaitsForALastBackupThatHasNotStarted() {
-        var dropped = deleteWith(seen -> nothing().waitUntil(false, "it is time").apply(backup(seen)).run(new DropUser()));
+        var dropped = deleteWith(seen ->
+                nothing().waitUntil(false, "it is time").apply(backup(seen)).run(new DropUser()));
 
         shop().awaitOutcome("False Waiting");
 

@@ -113,16 +113,17 @@ interface CombinationCases {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aRestoredSecretIsRotatedOnlyByTheNextRequest(boolean retained) {
-        var controller = owning(seen -> empty().generate((retained ? labelled(seen).retained() : labelled(seen)).rotatedPer(text(seen))));
+        var controller = owning(seen ->
+                empty().generate((retained ? labelled(seen).retained() : labelled(seen)).rotatedPer(text(seen))));
         shop().start(controller);
         shop().declare("a", "1");
         String first = readPassword();
         stopAndRestore();
         shop().start(controller);
-shop().awaitOutcome("True");
-assertThat(readPassword()).isEqualTo(first);
+        shop().awaitOutcome("True");
+        assertThat(readPassword()).isEqualTo(first);
 
-shop().declare("a", "2");
+        shop().declare("a", "2");
 
         shop().awaitOutcome("True");
         assertThat(readPassword()).isNotEmpty().isNotEqualTo(first);

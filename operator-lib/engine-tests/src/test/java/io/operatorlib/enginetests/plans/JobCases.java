@@ -61,12 +61,12 @@ interface JobCases {
         shop().patchStatus(JOBS, "a", """
                 {'startTime':'2030-01-01T00:00:00Z','completionTime':'2030-01-01T00:00:00Z','succeeded':1,
                  'conditions':[{'type':'SuccessCriteriaMet','status':'True'},{'type':'Complete','status':'True'}]}""");
-        }
+    }
 
-private void runJob(String spec) {
-startJob(spec);
-completeJob();
-if (!spec.startsWith("plain")) {
+    private void runJob(String spec) {
+        startJob(spec);
+        completeJob();
+        if (!spec.startsWith("plain")) {
             awaitSuccess();
         }
     }
@@ -197,9 +197,9 @@ if (!spec.startsWith("plain")) {
         shop().declare("a", "once two");
         collectJob();
         awaitJob();
-assertThat(shop().said("a", "Remembered")).doesNotContain("started");
+        assertThat(shop().said("a", "Remembered")).doesNotContain("started");
 
-completeJob();
+        completeJob();
         shop().await("the value", () -> shop().said("a", "Remembered").contains("once two"));
     }
 }

@@ -82,7 +82,9 @@ interface MemoryCases {
 
     @Test
     default void anActionThatWaitsIsNotRemembered() {
-        shop().start(backups(new AtomicInteger(), plan -> Plan.of(Status.of("")).waitUntil(false, "it is time").and(plan)));
+        shop().start(backups(
+                new AtomicInteger(),
+                plan -> Plan.of(Status.of("")).waitUntil(false, "it is time").and(plan)));
         shop().declare("a", "1");
 
         assertThat(shop().said("a", "Reconciled")).startsWith("False Waiting");
@@ -97,7 +99,9 @@ interface MemoryCases {
                     .getTemplate();
             var database = Rollout.of(seen, Resources.statefulSet(seen.ownedMeta("db"), Map.of("app", "a"), 1, pods));
             return Plan.of(Status.of(""))
-                    .independently(part -> part.waitUntil(false, "it is time").run(new Backup()).remember("k", "v"))
+                    .independently(part -> part.waitUntil(false, "it is time")
+                            .run(new Backup())
+                            .remember("k", "v"))
                     .apply(database.replaceable());
         }));
         shop().declare("a", "");
@@ -179,7 +183,7 @@ interface MemoryCases {
     @Test
     default void anActionThatHasRunOnceHoldsNothingBack() {
         var runs = new AtomicInteger();
-        
+
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
                 .handles(Backup.class, (action, seen, context) -> runs.incrementAndGet())

@@ -178,8 +178,8 @@ interface NameCases {
         shop().start(Operator.named("apps").crd(Crd.hub(plain).spoke(old)));
         shop().stop();
 
-        RunningOperator waiting = shop().launch(
-                        Operator.named("apps").crd(Crd.hub(annotated).spoke(old)));
+        RunningOperator waiting =
+                shop().launch(Operator.named("apps").crd(Crd.hub(annotated).spoke(old)));
 
         shop().await("it names the field", () -> waiting.problems().toString().contains("[spec.password]"));
     }

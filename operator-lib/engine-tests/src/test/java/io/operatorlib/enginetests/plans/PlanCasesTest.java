@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
-import io.operatorlib.Plan;
 import io.operatorlib.Operator;
+import io.operatorlib.Plan;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -56,8 +56,7 @@ class PlanCasesTest
     @Test
     void conditionsThatCannotBeStoredAreRefusedAtTheStart() {
         var kind = Kind.of("plans.example.com", "v1", "Text", Workshop.Spec.class, Words.class);
-        var operator =
-                Operator.named("texts").controller(Controller.of(kind).reconcile(seen -> Plan.withoutStatus()));
+        var operator = Operator.named("texts").controller(Controller.of(kind).reconcile(seen -> Plan.withoutStatus()));
         assertThatThrownBy(() -> shop.start(operator)).hasStackTraceContaining("the field conditions of Words");
     }
 

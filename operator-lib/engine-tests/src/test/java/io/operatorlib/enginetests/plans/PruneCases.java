@@ -57,7 +57,7 @@ interface PruneCases {
 
     @Test
     default void reorderedControllersPruneOnlyWhatWasTurnedOff() {
-        
+
         shop().start(part("web", true), part("db", true));
         shop().declare("a", "web db");
         shop().await("both maps", () -> hasMap("a-web") && hasMap("a-db"));
@@ -65,38 +65,37 @@ interface PruneCases {
         shop().stop();
         shop().submit("a", "db");
 
-        
         shop().start(part("db", true), part("web", true));
 
         shop().await("a-web is pruned", () -> !hasMap("a-web"));
         assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
     }
 
-/** Applies a child as one of several controllers without names did, up to release 0.6.0. */
-private void storeChildOfUnnamedController(String name, String fieldManager) {
-JsonObject child = Workshop.json("""
+    /** Applies a child as one of several controllers without names did, up to release 0.6.0. */
+    private void storeChildOfUnnamedController(String name, String fieldManager) {
+        JsonObject child = Workshop.json("""
                 {'metadata':{'name':'%1$s',
                   'annotations':{'child.operatorlib.io/apps.plans.example.com_UNNAMED':'resource=a;object=%1$s;owned'},
                   'ownerReferences':[{'apiVersion':'plans.example.com/v1','kind':'App','name':'a','uid':'%2$s',
                     'controller':true,'blockOwnerDeletion':true}]}}""".formatted(name, Json.uid(shop().get(APPS, "a"))));
-shop().client.apply(MAPS, shop().key(name), child, fieldManager, true);
-}
+        shop().client.apply(MAPS, shop().key(name), child, fieldManager, true);
+    }
 
-@Test
-default void controllersThatGetNamesPruneOnlyWhatWasTurnedOff() {
-shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))));
-shop().declare("a", "web db");
-shop().stop();
-storeChildOfUnnamedController("a-web", "apps/apps.plans.example.com");
-storeChildOfUnnamedController("a-db", "apps/apps.plans.example.com-2");
-String database = Json.uid(shop().get(MAPS, "a-db"));
-shop().submit("a", "db");
+    @Test
+    default void controllersThatGetNamesPruneOnlyWhatWasTurnedOff() {
+        shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))));
+        shop().declare("a", "web db");
+        shop().stop();
+        storeChildOfUnnamedController("a-web", "apps/apps.plans.example.com");
+        storeChildOfUnnamedController("a-db", "apps/apps.plans.example.com-2");
+        String database = Json.uid(shop().get(MAPS, "a-db"));
+        shop().submit("a", "db");
 
-shop().start(part("db", true), part("web", true));
+        shop().start(part("db", true), part("web", true));
 
-shop().await("a-web is pruned", () -> !hasMap("a-web"));
-assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
-}
+        shop().await("a-web is pruned", () -> !hasMap("a-web"));
+        assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
+    }
 
     @Test
     default void theChildOfARemovedControllerStaysAndIsReported() {
@@ -127,7 +126,9 @@ assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
     @Test
     default void aChildStaysWhileItsReplacementFailsOrWaits() {
         shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))
-                .independently(Plan.<Status>withoutStatus().waitUntil(!text(seen).equals("late"), "a-late is due").and(map(seen, text(seen))))
+                .independently(Plan.<Status>withoutStatus()
+                        .waitUntil(!text(seen).equals("late"), "a-late is due")
+                        .and(map(seen, text(seen))))
                 .prune()));
         shop().declare("a", "old");
         shop().declare("a", "TYPO");
@@ -225,9 +226,7 @@ assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
     @Test
     default void aCustomResourceIsPrunedOnlyByItsKind() {
         shop().start(Operator.named("apps")
-                
                 .crd(Crd.hub(APP))
-                
                 .controller(Controller.of(APP).owns(APP).reconcile(seen -> switch (text(seen)) {
                     case "parent" -> Plan.of(Status.of("")).apply(APP.object(seen.childMeta("data"), new Spec("")));
                     case "named" -> Plan.of(Status.of("")).prune(APP);
@@ -243,7 +242,7 @@ assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
 
     @Test
     default void aChildThatAReleaseMovesToAnotherControllerStays() {
-        
+
         shop().start(owner().reconcile("web", seen -> map(seen, "db").prune()));
         shop().declare("a", "db");
         String database = Json.uid(shop().get(MAPS, "a-db"));
@@ -255,7 +254,8 @@ assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
                                         "db",
                                         seen -> text(seen).contains("db")
                                                 ? Plan.of(Status.of(""))
-                                                        .waitUntil(text(seen).contains("ready"), "it is ready").and(map(seen, "db"))
+                                                        .waitUntil(text(seen).contains("ready"), "it is ready")
+                                                        .and(map(seen, "db"))
                                                 : Plan.of(Status.of("")).prune()));
         shop().declare("a", "web db");
         shop().await("the map", () -> hasMap("a-web"));
@@ -286,7 +286,9 @@ assertThat(Json.uid(shop().get(MAPS, "a-db"))).isEqualTo(database);
     default void aBindingStaysWhileAnotherOneWaitsOrFollowsAFailure(String successor) {
         shop().start(owner().owns(V1RoleBinding.class)
                 .reconcile(seen -> Plan.of(Status.of(""))
-                        .independently(map(seen, text(seen)).waitUntil(!text(seen).equals("late"), "it is time").and(grant(seen)))
+                        .independently(map(seen, text(seen))
+                                .waitUntil(!text(seen).equals("late"), "it is time")
+                                .and(grant(seen)))
                         .prune()));
         shop().declare("a", "ann");
 

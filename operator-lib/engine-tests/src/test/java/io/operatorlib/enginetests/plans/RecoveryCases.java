@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.plans;
 
-import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import static io.operatorlib.enginetests.plans.ChildCases.SECRETS;
 import static io.operatorlib.enginetests.plans.CleanupCases.FINALIZER;
 import static io.operatorlib.enginetests.plans.RolloutCases.JOBS;
@@ -22,6 +21,7 @@ import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretEnvSource;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.GeneratedSecret;
@@ -105,11 +105,11 @@ interface RecoveryCases {
 
     @Test
     default void nothingIsPrunedWhileASecretIsRenewed() {
-        
+
         startWith(seen -> {
             var generate = blank().generate(credentials(seen, "login").renewable());
             var rest = (seen.owned(V1Secret.class).isEmpty() ? blank() : blank().apply(settings(seen, "data"))).prune();
-            return  generate.and(rest);
+            return generate.and(rest);
         });
         shop().declare("a", "1");
         shop().declare("a", "2");
@@ -139,10 +139,12 @@ interface RecoveryCases {
     @Test
     default void aSecretThatIsNotRetainedIsRotatedByItsName() {
         startWith(seen -> {
-V1StatefulSet database = database(seen, "a-" + text(seen), "1Gi");
-database.getSpec().persistentVolumeClaimRetentionPolicy(new V1StatefulSetPersistentVolumeClaimRetentionPolicy().whenDeleted("Delete"));
-return blank().generate(credentials(seen, text(seen))).apply(database);
-});
+            V1StatefulSet database = database(seen, "a-" + text(seen), "1Gi");
+            database.getSpec()
+                    .persistentVolumeClaimRetentionPolicy(
+                            new V1StatefulSetPersistentVolumeClaimRetentionPolicy().whenDeleted("Delete"));
+            return blank().generate(credentials(seen, text(seen))).apply(database);
+        });
         shop().declare("a", "old");
 
         shop().declare("a", "new");
@@ -188,11 +190,15 @@ return blank().generate(credentials(seen, text(seen))).apply(database);
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     default void aCleanupRightAfterARestoreSeesTheRetainedSecret(boolean deletes) {
-        Reconciler<Spec, Status> generate = seen -> blank().generate(credentials(seen, "login").retained());
-var controller = ownerWith(generate).cleanup(FINALIZER, seen -> {
-var plan = generate.reconcile(seen);
-return seen.owned(V1Secret.class, "a-login").filter(any -> deletes).map(plan::delete).orElse(plan);
-});
+        Reconciler<Spec, Status> generate =
+                seen -> blank().generate(credentials(seen, "login").retained());
+        var controller = ownerWith(generate).cleanup(FINALIZER, seen -> {
+            var plan = generate.reconcile(seen);
+            return seen.owned(V1Secret.class, "a-login")
+                    .filter(any -> deletes)
+                    .map(plan::delete)
+                    .orElse(plan);
+        });
         shop().start(controller);
         shop().declare("a", "");
         shop().stop();
@@ -214,9 +220,12 @@ return seen.owned(V1Secret.class, "a-login").filter(any -> deletes).map(plan::de
     @Test
     default void anActionThatIsRememberedAfterAChildDoesNotStopPruning() {
         startWith(seen -> blank().apply(settings(seen, text(seen)))
-                .and(seen.remembered("done").isPresent() ? blank() : blank().run(new CleanupCases.Notify())
-                                .apply(settings(seen, "data"))
-                                .remember("done", "yes"))
+                .and(
+                        seen.remembered("done").isPresent()
+                                ? blank()
+                                : blank().run(new CleanupCases.Notify())
+                                        .apply(settings(seen, "data"))
+                                        .remember("done", "yes"))
                 .prune());
         shop().declare("a", "old");
         shop().declare("a", "new");
@@ -224,10 +233,12 @@ return seen.owned(V1Secret.class, "a-login").filter(any -> deletes).map(plan::de
     }
 
     private void startWithCleanup(Plan<Status> cleanup) {
-Reconciler<Spec, Status> apply = seen -> blank().apply(settings(seen, "data").putDataItem(text(seen), "1"));
-shop().start(ownerWith(apply).cleanup(FINALIZER, seen -> apply.reconcile(seen).and(cleanup)));
-shop().declare("a", "valid");
-}
+        Reconciler<Spec, Status> apply =
+                seen -> blank().apply(settings(seen, "data").putDataItem(text(seen), "1"));
+        shop().start(ownerWith(apply)
+                .cleanup(FINALIZER, seen -> apply.reconcile(seen).and(cleanup)));
+        shop().declare("a", "valid");
+    }
 
     @Test
     default void aCleanupThatWaitsForeverNamesTheWayOut() {

@@ -23,8 +23,8 @@ import io.operatorlib.Rollout;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -68,7 +68,6 @@ class RolloutPodsTest {
     /** @param allowed whether the generated roles keep their rules for pods and claims */
     private void start(boolean allowed, Reconciler<Spec, Status> reconciler) throws IOException {
         var operator = Operator.named("apps")
-                
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
                         .owns(V1StatefulSet.class)
@@ -229,7 +228,7 @@ class RolloutPodsTest {
     /** The label of the completed revision is a later write of the workload, which begins a second period. */
     @Test
     void podsThatCannotBeReadGetTheirGracePeriod() throws IOException {
-        
+
         start(false, RolloutPodsTest::web);
         submit("off");
         sim.pass(Duration.ofSeconds(29));

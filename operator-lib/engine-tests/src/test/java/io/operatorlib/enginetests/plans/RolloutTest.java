@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.plans;
 
-import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
 import static io.operatorlib.enginetests.plans.Workshop.json;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,12 +19,13 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Rollout;
-import io.operatorlib.internal.steps.Step;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.steps.Step;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,9 @@ class RolloutTest {
     }
 
     private static List<Step> stepsOf(Rollout rollout) {
-        return Iterables.getOnlyElement(ValueInternals.stepsOf(Plan.withoutStatus().apply(rollout))).parts();
+        return Iterables.getOnlyElement(
+                        ValueInternals.stepsOf(Plan.withoutStatus().apply(rollout)))
+                .parts();
     }
 
     private <O extends KubernetesObject> O workload(Class<O> type, String spec) {

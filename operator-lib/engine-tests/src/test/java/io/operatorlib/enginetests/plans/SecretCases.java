@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.plans;
 
-import java.util.HashSet;
 import static io.operatorlib.enginetests.plans.ChildCases.CLAIMS;
 import static io.operatorlib.enginetests.plans.ChildCases.SECRETS;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
@@ -29,6 +28,7 @@ import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -133,9 +133,8 @@ interface SecretCases {
 
     @Test
     default void secretFollowsItsTemplate() {
-        
-        operate(seen ->
-                report(seen).generate( varying(seen)));
+
+        operate(seen -> report(seen).generate(varying(seen)));
         shop().declare("a", "x");
         String first = storedPassword();
         shop().patch(SECRETS, "a-login", "{'metadata':{'labels':{'mine':'1'}}}");
@@ -207,12 +206,16 @@ interface SecretCases {
 
     @Test
     default void secretThatAPlanHasDeletedIsGeneratedAgainOnlyAfterItsFinalizer() {
-        operate(seen -> text(seen).equals("retire") ? seen.owned(V1Secret.class, "a-login").map(report(seen)::delete).orElse(report(seen)) : report(seen).generate(password(seen)));
+        operate(seen -> text(seen).equals("retire")
+                ? seen.owned(V1Secret.class, "a-login")
+                        .map(report(seen)::delete)
+                        .orElse(report(seen))
+                : report(seen).generate(password(seen)));
         shop().declare("a", "1");
         String first = storedPassword();
         shop().patch(SECRETS, "a-login", "{'metadata':{'finalizers':['example.com/f']}}");
         shop().declare("a", "retire");
-shop().declare("a", "2");
+        shop().declare("a", "2");
         awaitOutcome("False SecretTerminating");
         shop().patch(SECRETS, "a-login", "{'metadata':{'finalizers':null}}");
         awaitOutcome("True");
@@ -290,7 +293,8 @@ shop().declare("a", "2");
 
     @Test
     default void secretThatAnEarlierVolumeHoldsBackDoesNotBlockTheDeletion() {
-        shop().start(prepareEarlierClaim(seen -> password(seen).retained()).cleanup(CleanupCases.FINALIZER, SecretCases::report));
+        shop().start(prepareEarlierClaim(seen -> password(seen).retained())
+                .cleanup(CleanupCases.FINALIZER, SecretCases::report));
         shop().declare("a", "before");
         awaitOutcome("False SecretLost");
         shop().client.delete(APPS, shop().key("a"), DeleteOptions.DEFAULT);
@@ -315,12 +319,12 @@ shop().declare("a", "2");
             var other = new V1Secret().metadata(seen.childMeta(text(seen)));
             var plan = report(seen).independently(report(seen).apply(other));
             return plan.generate(password(seen).rotatedPer(round));
-});
+        });
         shop().declare("a", "1");
         String first = storedPassword();
         shop().declare("a", "2-TYPO");
         String second = storedPassword();
-shop().declare("a", "2");
+        shop().declare("a", "2");
         awaitOutcome("True");
         assertThat(storedPassword()).isNotEmpty().isNotEqualTo(first).isEqualTo(second);
     }
@@ -358,21 +362,24 @@ shop().declare("a", "2");
     }
 
     @Test
-default void secretIsRotatedOnceWhileALaterPartWaits() {
-operate(seen -> {
-String round = text(seen).substring(0, 1);
-return report(seen).generate(password(seen).rotatedPer(round)).waitUntil(text(seen).equals(round), "it is time").apply(new V1Secret().metadata(seen.childMeta(round)));
-});
-var passwords = new HashSet<String>();
+    default void secretIsRotatedOnceWhileALaterPartWaits() {
+        operate(seen -> {
+            String round = text(seen).substring(0, 1);
+            return report(seen)
+                    .generate(password(seen).rotatedPer(round))
+                    .waitUntil(text(seen).equals(round), "it is time")
+                    .apply(new V1Secret().metadata(seen.childMeta(round)));
+        });
+        var passwords = new HashSet<String>();
 
-for (String text : List.of("1", "2 waits", "2 still waits", "2", "1", "2")) {
-shop().declare("a", text);
-passwords.add(storedPassword());
-}
+        for (String text : List.of("1", "2 waits", "2 still waits", "2", "1", "2")) {
+            shop().declare("a", text);
+            passwords.add(storedPassword());
+        }
 
-awaitOutcome("True");
-assertThat(passwords).as("the first password, and three rotations").hasSize(4);
-}
+        awaitOutcome("True");
+        assertThat(passwords).as("the first password, and three rotations").hasSize(4);
+    }
 
     @Test
     default void secretOfOneWorkloadStaysAwayFromTheEarlierVolumeOfAnother() {

@@ -90,7 +90,8 @@ interface SecretChangeCases {
     @Test
     default void aSuppliedSecretIsNotRotated() {
         supplyLogin();
-        manageSecrets(seen -> Plan.of(Status.of("")).generate(named(seen, "login").rotatedPer(text(seen))));
+        manageSecrets(
+                seen -> Plan.of(Status.of("")).generate(named(seen, "login").rotatedPer(text(seen))));
 
         for (String round : List.of("1", "2", "3")) {
             shop().declare("a", round);

@@ -203,8 +203,7 @@ enum Statement {
                         Rollout.of(seen, buildJob(seen, "job")).onceOn(mark(seen), text));
             case GENERATE ->
                 plan.generate(GeneratedSecret.of(buildSecret(seen).putStringDataItem("size", text))
-                        .password("password")
-                        );
+                        .password("password"));
             case GENERATE_ROTATED ->
                 plan.generate(GeneratedSecret.of(buildSecret(seen))
                         .password("password")

@@ -1,25 +1,25 @@
 package io.operatorlib.enginetests.plans;
 
-import java.nio.charset.StandardCharsets;
-import io.operatorlib.testing.internal.Invariants;
-import io.operatorlib.testing.chaos.ChaosScenario;
-import io.operatorlib.enginetests.plans.Workshop.Status;
-import io.operatorlib.enginetests.plans.Workshop.Spec;
-import io.operatorlib.crd.Crd;
-import io.operatorlib.Plan;
-import io.operatorlib.Operator;
-import io.operatorlib.Observed;
-import io.operatorlib.Controller;
-import io.kubernetes.client.openapi.models.V1Secret;
-import io.kubernetes.client.openapi.models.V1ConfigMap;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.enginetests.plans.Workshop.Spec;
+import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.testing.chaos.Chaos;
+import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
+import io.operatorlib.testing.internal.Invariants;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,20 +53,29 @@ class StatementsPassChecksTest {
     }
 
     private static Plan<Status> copyPassword(Observed<Spec, Status> seen) {
-var plan = Plan.of(Status.of("")).generate(RecoveryCases.credentials(seen, "login"));
-return seen.owned(V1Secret.class, "a-login")
-.map(secret -> new String(secret.getData().get("password"), StandardCharsets.UTF_8))
-.map(id -> plan.apply(new V1ConfigMap().metadata(seen.ownedMeta("a")).putDataItem("id", id)))
-.orElse(plan);
-}
+        var plan = Plan.of(Status.of("")).generate(RecoveryCases.credentials(seen, "login"));
+        return seen.owned(V1Secret.class, "a-login")
+                .map(secret -> new String(secret.getData().get("password"), StandardCharsets.UTF_8))
+                .map(id -> plan.apply(
+                        new V1ConfigMap().metadata(seen.ownedMeta("a")).putDataItem("id", id)))
+                .orElse(plan);
+    }
 
-@Test
-void aGeneratedValueOutsideItsSecretDoesNotPass() {
-var operator = Operator.named("apps").crd(Crd.hub(Workshop.APP)).controller(Controller.of(Workshop.APP).owns(V1Secret.class).owns(V1ConfigMap.class).reconcile(StatementsPassChecksTest::copyPassword));
-var scenario = ChaosScenario.of("apps", ports -> operator.start(ports.environment()))
-.given(Workshop.APP, "a", new Spec(""))
-.eventually("the copy exists", cluster -> cluster.get(V1ConfigMap.class, "a").isPresent());
+    @Test
+    void aGeneratedValueOutsideItsSecretDoesNotPass() {
+        var operator = Operator.named("apps")
+                .crd(Crd.hub(Workshop.APP))
+                .controller(Controller.of(Workshop.APP)
+                        .owns(V1Secret.class)
+                        .owns(V1ConfigMap.class)
+                        .reconcile(StatementsPassChecksTest::copyPassword));
+        var scenario = ChaosScenario.of("apps", ports -> operator.start(ports.environment()))
+                .given(Workshop.APP, "a", new Spec(""))
+                .eventually(
+                        "the copy exists",
+                        cluster -> cluster.get(V1ConfigMap.class, "a").isPresent());
 
-assertThatThrownBy(() -> Chaos.of(1).crashPoints(scenario).orThrow()).hasMessageContaining(Invariants.NO_EXPOSED_VALUES);
-}
+        assertThatThrownBy(() -> Chaos.of(1).crashPoints(scenario).orThrow())
+                .hasMessageContaining(Invariants.NO_EXPOSED_VALUES);
+    }
 }

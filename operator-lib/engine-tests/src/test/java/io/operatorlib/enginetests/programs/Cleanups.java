@@ -60,10 +60,7 @@ final class Cleanups {
                     default -> runs.contains(BACKED_UP);
                 };
                 site.require(cleaned, "released without its cleanup", name);
-                site.require(
-                        wasOpen || !part.is(Option.WHEN_OPEN) ,
-                        "released while its cleanup waits",
-                        name);
+                site.require(wasOpen || !part.is(Option.WHEN_OPEN), "released while its cleanup waits", name);
             }
         });
         if (site.resource().isEmpty()) {
@@ -78,7 +75,6 @@ final class Cleanups {
                         || now.hasTypo(part.getValue())
                         || site.hasFailedPod(part.getKey()))
                 .map(Map.Entry::getKey);
-        return  waiting.anyMatch(site::hasFinalizer) && site.reconciled().contains("False")
-                ;
+        return waiting.anyMatch(site::hasFinalizer) && site.reconciled().contains("False");
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  * What a plan must achieve without a person's help, by the manual's page on plans. It reads the parts from
  * top to bottom, as they will be when every pod that can start has started. A plan that waits anywhere else waits needlessly.
  *
- * <p>A pod that fails after its rollout was complete holds back only {@code applyAndWait}. 
+ * <p>A pod that fails after its rollout was complete holds back only {@code applyAndWait}.
  */
 final class Forecast {
     /** What the plan does with the next step. */

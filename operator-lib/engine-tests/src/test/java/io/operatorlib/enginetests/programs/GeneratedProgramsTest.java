@@ -98,7 +98,7 @@ class GeneratedProgramsTest {
     @LargeOnly
     @Test
     void aRefusedChildThatNoWatchShowsIsNotTrackedAndForgottenWithoutEnd() {
-        var program = Program.of( Trait.PRUNES, Trait.CLUSTER_SCOPED, Trait.REMOTE_UNWATCHED)
+        var program = Program.of(Trait.PRUNES, Trait.CLUSTER_SCOPED, Trait.REMOTE_UNWATCHED)
                 .part(Feature.REMOTE, Option.REFUSABLE)
                 .part(Feature.MAP, Option.SECOND_CONTROLLER)
                 .then(Move.REFUSE, Move.DELETE, Move.CREATE);
@@ -109,24 +109,21 @@ class GeneratedProgramsTest {
     @LargeOnly
     @Test
     void anExportDoesNotSkipItsJob() {
-        assertHolds(
-                Program.of().part(Feature.FILLED).then(Move.EXPORT_TO_EMPTY_CLUSTER));
+        assertHolds(Program.of().part(Feature.FILLED).then(Move.EXPORT_TO_EMPTY_CLUSTER));
     }
 
     @LargeOnly
     @Test
     void aPartThatIsTurnedOffAndOnDoesNotSkipItsJob() {
-        assertHolds(
-                Program.of(Trait.PRUNES)
-                        .part(Feature.FILLED, Option.OPTIONAL)
-                        .then(Move.TOGGLE_EXTRAS, Move.TOGGLE_EXTRAS));
+        assertHolds(Program.of(Trait.PRUNES)
+                .part(Feature.FILLED, Option.OPTIONAL)
+                .then(Move.TOGGLE_EXTRAS, Move.TOGGLE_EXTRAS));
     }
 
     @LargeOnly
     @Test
     void aClaimIsNotPrunedBeforeItsCopy() {
-        assertHolds(
-                Program.of(Trait.PRUNES).part(Feature.COPIED).then(Move.TOGGLE_TYPO, Move.NEXT_VERSION));
+        assertHolds(Program.of(Trait.PRUNES).part(Feature.COPIED).then(Move.TOGGLE_TYPO, Move.NEXT_VERSION));
     }
 
     @LargeOnly
@@ -155,16 +152,14 @@ class GeneratedProgramsTest {
     @LargeOnly
     @Test
     void aFailedPodKeepsNoChildThatIsTurnedOff() {
-        assertHolds(
-                Program.of(Trait.PRUNES)
-                        .part(Feature.SERVER)
-                        .part(Feature.MAP, Option.OPTIONAL)
-                        .then(Move.FAIL_PODS, Move.TOGGLE_EXTRAS));
+        assertHolds(Program.of(Trait.PRUNES)
+                .part(Feature.SERVER)
+                .part(Feature.MAP, Option.OPTIONAL)
+                .then(Move.FAIL_PODS, Move.TOGGLE_EXTRAS));
     }
 
     private static void assertOnlyRecordsOnTheResourceBreak(String rule, Program program) {
-        assertThat(Trial.simulate(program).map(found -> found.rule))
-                .contains(rule);
+        assertThat(Trial.simulate(program).map(found -> found.rule)).contains(rule);
         assertThat(Trial.simulate(program.with(Trait.MARKS_CLAIMS))).isEmpty();
     }
 
@@ -177,21 +172,19 @@ class GeneratedProgramsTest {
     @LargeOnly
     @Test
     void aDeletionBeforeReadinessWaitsForTheLastBackup() {
-        assertHolds(
-                Program.of().part(Feature.ACCOUNT).then(Move.TOGGLE_TYPO, Move.DELETE));
+        assertHolds(Program.of().part(Feature.ACCOUNT).then(Move.TOGGLE_TYPO, Move.DELETE));
     }
 
     @LargeOnly
     @Test
     void aCleanupUsesARestoredServerThatNoPlanHasAdopted() {
-        assertThat(Trial.simulate(
-                        Program.of().part(Feature.ACCOUNT).then(Move.STOP, Move.RESTORE, Move.DELETE)))
+        assertThat(Trial.simulate(Program.of().part(Feature.ACCOUNT).then(Move.STOP, Move.RESTORE, Move.DELETE)))
                 .isEmpty();
     }
 
     private static void assertHolds(Program program) {
-assertThat(Trial.simulate(program)).isEmpty();
-}
+        assertThat(Trial.simulate(program)).isEmpty();
+    }
 
     @Test
     void aControllerPrunesNothingWhoseReplacementWaitsInAnother() {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Draws a program and its history from a seed. */
 final class Generator {
-    
+
     private static final List<Feature> BASIC_FEATURES = List.copyOf(EnumSet.range(Feature.MAP, Feature.LAST_BACKUP));
 
     private static final List<Move> BASIC_MOVES = List.copyOf(EnumSet.range(Move.NEXT_VERSION, Move.ADD_CONTROLLER));

@@ -137,7 +137,7 @@ final class Model {
         });
         cleanups.check();
         if (now.simulated) {
-order.check();
+            order.check();
         }
         if (!mayAsk && !site.choices().isEmpty()) {
             throw site.violation("a needless question");

@@ -26,7 +26,7 @@ record Program(List<Trait> traits, List<Part> parts, List<Move> history) {
         /** Each event causes a reconcile, and each apply a comparison. */
         NO_SHORTCUTS,
         /** Work on a volume has its record on the claim, and not on the resource. */
-MARKS_CLAIMS
+        MARKS_CLAIMS
     }
 
     /** What a part of a reconciler does. */
@@ -260,9 +260,7 @@ MARKS_CLAIMS
         lessOne(parts).forEach(fewer -> all.add(new Program(traits, fewer, history)));
         lessOne(history).forEach(fewer -> all.add(new Program(traits, parts, fewer)));
         // with the other kind of records, the same failure would have another cause
-        traits.stream()
-                .filter(trait ->  trait != Trait.MARKS_CLAIMS)
-                .forEach(trait -> all.add(without(trait)));
+        traits.stream().filter(trait -> trait != Trait.MARKS_CLAIMS).forEach(trait -> all.add(without(trait)));
         for (int i = 0; i < parts.size(); i++) {
             for (List<Option> fewer : lessOne(parts.get(i).options())) {
                 var plainer = new ArrayList<>(parts);

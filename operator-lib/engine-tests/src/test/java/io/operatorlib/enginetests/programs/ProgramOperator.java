@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.programs;
 
-import io.operatorlib.ValueInternals;
 import io.kubernetes.client.openapi.models.V1ClusterRoleBinding;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
@@ -20,6 +19,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.programs.Program.Feature;
 import io.operatorlib.enginetests.programs.Program.Move;
@@ -64,7 +64,6 @@ final class ProgramOperator {
         this.kind = program.is(Trait.CLUSTER_SCOPED) ? namespaced.clusterScoped() : namespaced;
     }
 
-    
     Operator operator() {
         var watched = new ArrayList<>(List.of("a", "b"));
         if (program.has(Feature.ROUTED) || program.history().contains(Move.FORBID)) {
@@ -84,8 +83,7 @@ final class ProgramOperator {
         options = referencesClaims() ? options.plansMay(V1PersistentVolumeClaim.class, "patch") : options;
         return operator.namespaces(watched.stream().map(now::namespace).toList())
                 .skipForbiddenNamespaces()
-                .options(
-                        options);
+                .options(options);
     }
 
     private Controller<Spec, Status> controller(int number) {
@@ -145,8 +143,8 @@ final class ProgramOperator {
                 made = declareCleanup(made, part.getKey(), part.getValue());
             }
         }
-        Reconciler<Spec, Status> reconciler =
-                seen -> reconcile(seen, parts).condition(Condition.of("Controller" + number, true, "Started", "start " + start));
+        Reconciler<Spec, Status> reconciler = seen -> reconcile(seen, parts)
+                .condition(Condition.of("Controller" + number, true, "Started", "start " + start));
         return now.named() ? made.reconcile("controller-" + number, reconciler) : made.reconcile(reconciler);
     }
 
@@ -162,7 +160,6 @@ final class ProgramOperator {
         return seen.meta().labels().get("site");
     }
 
-    
     private Plan<Status> reconcile(Observed<Spec, Status> seen, Map<String, Part> parts) {
         Plan<Status> plan = Plan.of(new Status(null));
         for (var entry : parts.entrySet()) {

@@ -19,7 +19,7 @@ final class Site {
 
     String name;
     private final Situation now;
-    
+
     private List<Item> own = List.of();
     /** Whether a plan without the optional parts may still be running. */
     private boolean turnedOff;
@@ -43,7 +43,7 @@ final class Site {
     }
 
     void update(List<Item> objects) {
-        
+
         own = objects.stream().filter(item -> item.site().equals(name)).toList();
         turnedOff = !now.spec.extras() || (turnedOff && !allControllersReport());
     }
@@ -149,7 +149,7 @@ final class Site {
     List<String> choices() {
         String suffix = "=" + uid();
         return Stream.of(messages().split(" ", -1))
-                .filter(word -> word.contains(suffix) && isAlive() )
+                .filter(word -> word.contains(suffix) && isAlive())
                 .map(word -> word.substring(0, word.indexOf(suffix)))
                 .distinct()
                 .toList();

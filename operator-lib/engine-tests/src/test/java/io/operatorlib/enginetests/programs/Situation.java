@@ -28,8 +28,8 @@ final class Situation {
     final Program program;
     /** Begins the names of the namespaces and of the API group, so that runs can share a cluster. */
     final String id;
-/** Whether nothing changes while the objects are listed. */
-final boolean simulated;
+    /** Whether nothing changes while the objects are listed. */
+    final boolean simulated;
 
     final List<Run> runs = new CopyOnWriteArrayList<>();
     final Contents contents = new Contents(this);
@@ -43,7 +43,7 @@ final boolean simulated;
     volatile boolean forbidding;
 
     Situation(Program program, String id, boolean simulated) {
-this.simulated = simulated;
+        this.simulated = simulated;
         this.program = program;
         this.id = id;
         this.secondController = !program.history().contains(Move.ADD_CONTROLLER);
@@ -99,10 +99,10 @@ this.simulated = simulated;
 
     /** Tells whether the rollout of a part is one of {@code applyAndWait}. */
     boolean isAwaited(String name, Part part) {
-        return  partsOf(part.controller()).entrySet().stream()
-                        .dropWhile(other -> !other.getKey().equals(name))
-                        .skip(1)
-                        .anyMatch(later -> later.getValue().is(Option.WHEN_READY));
+        return partsOf(part.controller()).entrySet().stream()
+                .dropWhile(other -> !other.getKey().equals(name))
+                .skip(1)
+                .anyMatch(later -> later.getValue().is(Option.WHEN_READY));
     }
 
     boolean marksClaimOf(String part) {

@@ -59,7 +59,6 @@ final class Steps {
         this.name = name;
         this.feature = part.feature();
         this.version = String.valueOf(seen.spec().version());
-        
     }
 
     Plan<Status> turnOn() {
@@ -127,7 +126,7 @@ final class Steps {
     private Plan<Status> runOnce(String verb, String token) {
         complete &= seen.remembered(name).equals(Optional.of(token));
         return report(EMPTY.runOnce(name, token, new Call(name, verb)));
-}
+    }
 
     private Plan<Status> initialize() {
         if (!program.marksClaimOf(feature)) {
@@ -156,7 +155,7 @@ final class Steps {
 
     private Plan<Status> patchVersion(V1ConfigMap map) {
         // after a step that waits, even a patch without an effect would stop the plan
-        return  version.equals(map.getData().get("version"))
+        return version.equals(map.getData().get("version"))
                 ? EMPTY
                 : EMPTY.patch(map, Map.of("data", Map.of("version", version)));
     }
@@ -210,7 +209,7 @@ final class Steps {
 
     private GeneratedSecret secret(V1ObjectMeta meta) {
         var secret = GeneratedSecret.of(new V1Secret().metadata(meta)).password("password");
-        
+
         return program.retainsSecretOf(feature) ? secret.retained() : secret;
     }
 
@@ -262,7 +261,7 @@ final class Steps {
 
     private V1ClusterRoleBinding binding() {
         // without the site, twins want the same binding, and one of them needs a person
-        
+
         return new V1ClusterRoleBinding()
                 .metadata(new V1ObjectMeta().name(site + "." + childName()).labels(labels()))
                 .roleRef(new V1RoleRef()

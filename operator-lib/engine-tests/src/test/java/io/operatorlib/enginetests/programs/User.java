@@ -324,13 +324,13 @@ final class User {
                 applyWithoutData(export, first);
             }
         }
-        
-            Model target = move == Move.EXPORT_AS_TWIN ? twin : first;
-            target.mayAsk = mayAsk;
-            if (!answer(target.site, mustAsk, withData) && !withData) {
-                target.secretsLeftBehind.addAll(now.parts().keySet());
-            }
-            target.mayAsk = false;
+
+        Model target = move == Move.EXPORT_AS_TWIN ? twin : first;
+        target.mayAsk = mayAsk;
+        if (!answer(target.site, mustAsk, withData) && !withData) {
+            target.secretsLeftBehind.addAll(now.parts().keySet());
+        }
+        target.mayAsk = false;
     }
 
     /** Says whether the data has come along with an export, if {@code Reconciled} asks, and tells whether it has asked. */

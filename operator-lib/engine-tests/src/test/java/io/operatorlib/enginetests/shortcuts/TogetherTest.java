@@ -1,7 +1,5 @@
 package io.operatorlib.enginetests.shortcuts;
 
-import java.util.stream.Collectors;
-import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.plans.Workshop.APP;
 import static io.operatorlib.enginetests.plans.Workshop.DEPLOYMENTS;
 import static io.operatorlib.enginetests.plans.Workshop.MAPS;
@@ -19,19 +17,20 @@ import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.internal.steps.Step;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.Operator;
 import io.operatorlib.enginetests.plans.Workshop;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.internal.steps.Step;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
@@ -48,6 +47,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -251,8 +251,7 @@ class TogetherTest {
 
     @Test
     void objectsFollowWhatTheyNeedAndOtherStepsKeepTheirPlaces() {
-        var seen = Observed.of(APP, "default", "a", new Spec("x"))
-                .build();
+        var seen = Observed.of(APP, "default", "a", new Spec("x")).build();
         Plan<Status> plan = planChildren(seen, 1)
                 .apply(new V1RoleBinding().metadata(seen.ownedMeta("binding")))
                 .apply(new V1Role().metadata(seen.ownedMeta("role")))
@@ -262,7 +261,8 @@ class TogetherTest {
                 .apply(map(seen, "twice"))
                 .together();
 
-        assertThat(describeSteps(plan)).containsExactly("namespace", "m0+role", "binding", "a", "job", "twice", "twice");
+        assertThat(describeSteps(plan))
+                .containsExactly("namespace", "m0+role", "binding", "a", "job", "twice", "twice");
         assertThat(plan.together()).isEqualTo(plan);
     }
 
@@ -285,8 +285,7 @@ class TogetherTest {
 
     @Test
     void objectsOfOneNameInSeveralNamespacesAreAGroupBeforeTheirWorkload() {
-        var seen = Observed.of(APP, "default", "a", new Spec("x"))
-                .build();
+        var seen = Observed.of(APP, "default", "a", new Spec("x")).build();
         Plan<Status> plan = planChildren(seen, 0);
         for (String namespace : List.of("east", "west")) {
             plan = plan.apply(
@@ -301,8 +300,7 @@ class TogetherTest {
 
     @Test
     void customKindsThatShareTheResourcesNameStillFollowTheOtherObjects() {
-        var seen = Observed.of(APP, "default", "a", new Spec("x"))
-                .build();
+        var seen = Observed.of(APP, "default", "a", new Spec("x")).build();
         Plan<Status> plan = planChildren(seen, 0);
         for (String kind : List.of("Monitor", "Route")) {
             plan = plan.apply(Kind.of("example.com", "v1", kind, Spec.class, Status.class)
@@ -314,11 +312,15 @@ class TogetherTest {
     }
 
     /** The names of the applied objects, with a plus between those that are sent at the same time. */
-private static List<String> describeSteps(Plan<?> plan) {
-return ValueInternals.stepsOf(plan).stream().map(TogetherTest::describeStep).toList();
-}
+    private static List<String> describeSteps(Plan<?> plan) {
+        return ValueInternals.stepsOf(plan).stream()
+                .map(TogetherTest::describeStep)
+                .toList();
+    }
 
-private static String describeStep(Step step) {
-return step instanceof Step.Apply apply ? apply.object().getMetadata().getName() : step.parts().stream().map(TogetherTest::describeStep).collect(Collectors.joining("+"));
-}
+    private static String describeStep(Step step) {
+        return step instanceof Step.Apply apply
+                ? apply.object().getMetadata().getName()
+                : step.parts().stream().map(TogetherTest::describeStep).collect(Collectors.joining("+"));
+    }
 }

@@ -87,11 +87,11 @@ final class Apps implements AutoCloseable {
     }
 
     /** Starts an operator, in place of the one that runs. */
-    void start( Controller<?, ?>... controllers) {
-        start( ControllerOptions.of(controllers[0].kind()), controllers);
+    void start(Controller<?, ?>... controllers) {
+        start(ControllerOptions.of(controllers[0].kind()), controllers);
     }
 
-    void start( ControllerOptions options, Controller<?, ?>... controllers) {
+    void start(ControllerOptions options, Controller<?, ?>... controllers) {
         var operator = Operator.named("apps").crd(Crd.hub(controllers[0].kind()));
         for (Controller<?, ?> controller : controllers) {
             operator = operator.controller(controller.handles(Call.class, (call, seen, context) -> {

@@ -7,7 +7,6 @@ import static io.operatorlib.enginetests.statements.Apps.job;
 import static io.operatorlib.enginetests.statements.Apps.map;
 import static io.operatorlib.enginetests.statements.Apps.plainJob;
 import static io.operatorlib.enginetests.statements.Apps.plan;
-import static io.operatorlib.enginetests.statements.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -38,7 +37,7 @@ class BackupJobsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rollout", "once", "expiring", "plain", "action"})
-    void aCleanupDoesNotCountTheReconcilersBackup( String form) {
+    void aCleanupDoesNotCountTheReconcilersBackup(String form) {
         var controller = controller()
                 .reconcile(seen -> backUp(seen, form, "dump"))
                 .cleanup(
@@ -55,8 +54,7 @@ class BackupJobsTest {
 
         assertThat(apps.exists("a")).isFalse();
         assertThat(apps.calls).endsWith("drop");
-        assertThat(apps.countJobs() + Collections.frequency(apps.calls, "dump"))
-                .isEqualTo(2);
+        assertThat(apps.countJobs() + Collections.frequency(apps.calls, "dump")).isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -69,12 +67,14 @@ class BackupJobsTest {
                         seen -> backUp(seen, form, "dump")
                                 .runOnce("dropped", "yes", new Call("drop"))
                                 .waitUntil(false, "the test ends"));
-        apps.start( controller);
+        apps.start(controller);
         apps.declare("a", "");
         apps.delete("a");
-if (form.equals("rollout")) { // as release 0.3.0 has left it
-apps.cluster.patch("/apis/batch/v1/namespaces/default/jobs/a-backup", "{\"metadata\": {\"annotations\": {\"operatorlib.io/cleanup-of\": null}}}");
-}
+        if (form.equals("rollout")) { // as release 0.3.0 has left it
+            apps.cluster.patch(
+                    "/apis/batch/v1/namespaces/default/jobs/a-backup",
+                    "{\"metadata\": {\"annotations\": {\"operatorlib.io/cleanup-of\": null}}}");
+        }
 
         apps.start(controller);
 
@@ -85,8 +85,8 @@ apps.cluster.patch("/apis/batch/v1/namespaces/default/jobs/a-backup", "{\"metada
     @Test
     void aCleanupRepeatsAnActionOnlyOnceWhileItsNewRecordCannotBeStored() {
         apps.start(controller()
-                        .reconcile(seen -> backUp(seen, "action", "dump"))
-                        .cleanup(FINALIZER, seen -> backUp(seen, "action", "dump")));
+                .reconcile(seen -> backUp(seen, "action", "dump"))
+                .cleanup(FINALIZER, seen -> backUp(seen, "action", "dump")));
         apps.declare("a", "");
         var outage = new ApiFault.Refuse(
                 request -> request.body().contains("child.renewed"), 500, "InternalError", Duration.ZERO);
@@ -103,36 +103,35 @@ apps.cluster.patch("/apis/batch/v1/namespaces/default/jobs/a-backup", "{\"metada
 
     @ParameterizedTest
     @ValueSource(strings = {"next job", "job", "plain job", "action", "delete", "foreground delete"})
-    void aCleanupDestroysNothingBesideAFailedBackup( String drop) {
+    void aCleanupDestroysNothingBesideAFailedBackup(String drop) {
         apps.start(controller()
-                        .reconcile(seen -> plan().apply(claim(seen, "data")))
-                        .cleanup(FINALIZER, seen -> {
-                            Plan<Status> backup =
-                                    backUp(seen, "rollout", seen.spec().text());
-                            Plan<Status> plan = (drop.equals("next job") ? backup : plan().independently(backup))
-                                    .apply(map(seen, "script"));
-                            V1Job job = plainJob(seen.childMeta("drop"), "sql");
-                            return switch (drop) {
-                                case "action" -> plan.run(new Call("drop"));
-                                case "delete" ->
-                                    seen.owned(V1PersistentVolumeClaim.class, "a-data")
-                                            .map(plan::delete)
-                                            .orElse(plan);
-                                case "foreground delete" ->
-                                    seen.owned(V1PersistentVolumeClaim.class, "a-data")
-                                            .map(data -> plan.delete(data, DeletionPropagation.FOREGROUND))
-                                            .orElse(plan);
-                                case "plain job" -> plan.apply(job);
-                                default -> plan.apply(Rollout.of(seen, job));
-                            };
-                        }));
+                .reconcile(seen -> plan().apply(claim(seen, "data")))
+                .cleanup(FINALIZER, seen -> {
+                    Plan<Status> backup = backUp(seen, "rollout", seen.spec().text());
+                    Plan<Status> plan = (drop.equals("next job") ? backup : plan().independently(backup))
+                            .apply(map(seen, "script"));
+                    V1Job job = plainJob(seen.childMeta("drop"), "sql");
+                    return switch (drop) {
+                        case "action" -> plan.run(new Call("drop"));
+                        case "delete" ->
+                            seen.owned(V1PersistentVolumeClaim.class, "a-data")
+                                    .map(plan::delete)
+                                    .orElse(plan);
+                        case "foreground delete" ->
+                            seen.owned(V1PersistentVolumeClaim.class, "a-data")
+                                    .map(data -> plan.delete(data, DeletionPropagation.FOREGROUND))
+                                    .orElse(plan);
+                        case "plain job" -> plan.apply(job);
+                        default -> plan.apply(Rollout.of(seen, job));
+                    };
+                }));
         apps.declare("a", "broken");
 
         apps.delete("a");
 
         assertThat(apps.calls).isEmpty();
-assertThat(apps.countJobs()).isOne();
-assertThat(apps.has(V1PersistentVolumeClaim.class, "a-data")).isTrue();
+        assertThat(apps.countJobs()).isOne();
+        assertThat(apps.has(V1PersistentVolumeClaim.class, "a-data")).isTrue();
         assertThat(apps.has(V1ConfigMap.class, "a-script")).isTrue();
         assertThat(apps.reconciled("a")).contains("Job a-backup: failed");
         apps.declare("a", "dump");
@@ -141,7 +140,7 @@ assertThat(apps.has(V1PersistentVolumeClaim.class, "a-data")).isTrue();
 
     @ParameterizedTest
     @ValueSource(strings = {"once", "plain"})
-    void onlyAFailedJobIsReplacedWhenItsSpecChanges( String form) {
+    void onlyAFailedJobIsReplacedWhenItsSpecChanges(String form) {
         apps.start(controller().reconcile(seen -> backUp(seen, form, seen.spec().text())));
         apps.declare("a", "broken");
         assertThat(apps.countJobs()).isOne();
@@ -203,13 +202,16 @@ assertThat(apps.has(V1PersistentVolumeClaim.class, "a-data")).isTrue();
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCleanupDeletesNoClaimAfterAFailedBackup(boolean inForeground) {
-        apps.start(controller().reconcile(seen -> plan().apply(claim(seen, "data"))).cleanup(FINALIZER, seen -> {
-var backup = plan().apply(job(seen, "broken"));
-            return seen.owned(V1PersistentVolumeClaim.class, "a-data")
-                    .map(data ->
-                            inForeground ? backup.delete(data, DeletionPropagation.FOREGROUND) : backup.delete(data))
-                    .orElse(backup);
-}));
+        apps.start(controller()
+                .reconcile(seen -> plan().apply(claim(seen, "data")))
+                .cleanup(FINALIZER, seen -> {
+                    var backup = plan().apply(job(seen, "broken"));
+                    return seen.owned(V1PersistentVolumeClaim.class, "a-data")
+                            .map(data -> inForeground
+                                    ? backup.delete(data, DeletionPropagation.FOREGROUND)
+                                    : backup.delete(data))
+                            .orElse(backup);
+                }));
         apps.declare("a", "");
 
         apps.delete("a");

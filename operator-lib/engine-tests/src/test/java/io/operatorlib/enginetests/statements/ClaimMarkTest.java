@@ -276,9 +276,8 @@ class ClaimMarkTest {
     @Test
     void theJobGoesWithItsClaimAlthoughThePlanWaitsForThatClaim() {
         apps.start(controller()
-                        .reconcile(seen -> plan().apply(claim(seen, "data"))
-                                .applyAndWait(
-                                        job(seen, "import").onceOn(ClaimMark.of(seen, "import", "a-data"), "dump"))));
+                .reconcile(seen -> plan().apply(claim(seen, "data"))
+                        .applyAndWait(job(seen, "import").onceOn(ClaimMark.of(seen, "import", "a-data"), "dump"))));
         apps.declare("a", "");
         assertThat(apps.has(V1Job.class, "a-job")).isTrue();
 
@@ -303,9 +302,9 @@ class ClaimMarkTest {
     @Test
     void anotherKeyIsOtherWorkAlthoughTheJobAndTheTextStay() {
         apps.start(controller()
-                        .reconcile(seen -> plan().apply(claim(seen, "data"))
-                                .applyAndWait(job(seen, "migrate")
-                                        .onceOn(ClaimMark.of(seen, seen.spec().text(), "a-data"), "v1"))));
+                .reconcile(seen -> plan().apply(claim(seen, "data"))
+                        .applyAndWait(job(seen, "migrate")
+                                .onceOn(ClaimMark.of(seen, seen.spec().text(), "a-data"), "v1"))));
 
         List.of("shop", "blog", "shop").forEach(database -> apps.declare("a", database));
 
@@ -316,15 +315,15 @@ class ClaimMarkTest {
     @Test
     void aCleanupCanDeleteTheClaimAfterItsWork() {
         apps.start(controller()
-                        .reconcile(seen -> plan().apply(claim(seen, "data")))
-                        .cleanup(FINALIZER, seen -> {
-                            var plan = plan().applyAndWait(
-                                            job(seen, "wipe").onceOn(ClaimMark.of(seen, "wipe", "a-data"), "yes"));
-                            return seen.owned(V1PersistentVolumeClaim.class, "a-data")
-                                    .map(plan::delete)
-                                    .orElse(plan)
-                                    .waitUntil(seen.spec().text().equals("go"), "the test goes on");
-                        }));
+                .reconcile(seen -> plan().apply(claim(seen, "data")))
+                .cleanup(FINALIZER, seen -> {
+                    var plan =
+                            plan().applyAndWait(job(seen, "wipe").onceOn(ClaimMark.of(seen, "wipe", "a-data"), "yes"));
+                    return seen.owned(V1PersistentVolumeClaim.class, "a-data")
+                            .map(plan::delete)
+                            .orElse(plan)
+                            .waitUntil(seen.spec().text().equals("go"), "the test goes on");
+                }));
         apps.declare("a", "");
         apps.delete("a");
 
@@ -367,7 +366,7 @@ class ClaimMarkTest {
         assertThat(apps.reconciled("a")).contains("needs 1 to 4096 characters");
         apps.declare("a", "dump");
         assertThat(apps.reconciled("a")).contains("two steps write the mark import of the claim a-data");
-        
+
         apps.start(Controller.of(APP).owns(V1Job.class).reconcile(twice));
         assertThat(apps.reconciled("a")).contains("add .referencesLocal(V1PersistentVolumeClaim.class");
     }
@@ -375,7 +374,6 @@ class ClaimMarkTest {
     /** With a plain status, nothing but the claim survives {@code kubectl replace}. */
     private void start(Form form, boolean onClaim) {
         apps.start(
-                
                 ControllerOptions.of(APP).plainStatus(),
                 Controller.of(APP)
                         .owns(V1StatefulSet.class)

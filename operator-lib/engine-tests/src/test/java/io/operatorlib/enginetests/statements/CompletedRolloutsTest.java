@@ -38,7 +38,7 @@ class CompletedRolloutsTest {
 
     @ParameterizedTest
     @CsvSource({"Deployment, false, false", "StatefulSet, false, false", "Deployment, true, true"})
-    void aPodThatFailsAfterItsRolloutHoldsNothingBack( String kind, boolean awaited, boolean stays) {
+    void aPodThatFailsAfterItsRolloutHoldsNothingBack(String kind, boolean awaited, boolean stays) {
         var controller = controller().owns(V1StatefulSet.class).reconcile(seen -> {
             var labels = Map.of("app", "web");
             var web = Rollout.of(
@@ -69,9 +69,9 @@ class CompletedRolloutsTest {
     @Test
     void aRevertedSpecHasToBecomeCompleteAgain() {
         apps.start(controller()
-                        .reconcile(seen -> plan().apply(map(seen, seen.spec().text()))
-                                .apply(server(seen, seen.spec().text()))
-                                .prune()));
+                .reconcile(seen -> plan().apply(map(seen, seen.spec().text()))
+                        .apply(server(seen, seen.spec().text()))
+                        .prune()));
         apps.declare("a", "one");
         apps.declare("a", "two");
         apps.brokenImages.add("one");
@@ -85,8 +85,8 @@ class CompletedRolloutsTest {
     @Test
     void aRestoredWorkloadHasToBecomeCompleteAgain() {
         apps.start(controller()
-                        .reconcile(seen -> plan().apply(server(seen, "web"))
-                                .runOnce("dns", seen.spec().text(), new Call("dns"))));
+                .reconcile(seen -> plan().apply(server(seen, "web"))
+                        .runOnce("dns", seen.spec().text(), new Call("dns"))));
         apps.declare("a", "one");
         JsonObject backup = apps.cluster
                 .get("/apis/apps/v1/namespaces/default/deployments/a-server")
@@ -105,9 +105,9 @@ class CompletedRolloutsTest {
     @Test
     void aRolloutAlsoCountsIfItCompletesWhileThePlanStopsBeforeIt() {
         apps.start(controller()
-                        .reconcile(seen -> plan().waitUntil(!seen.spec().text().equals("paused"), "the pause ends")
-                                .apply(server(seen, "web"))
-                                .runOnce("dns", "yes", new Call("dns"))));
+                .reconcile(seen -> plan().waitUntil(!seen.spec().text().equals("paused"), "the pause ends")
+                        .apply(server(seen, "web"))
+                        .runOnce("dns", "yes", new Call("dns"))));
         apps.cluster.create(APP, "a", new Spec(""));
         apps.sim.pass(Duration.ofSeconds(1));
         apps.declare("a", "paused");
@@ -126,8 +126,7 @@ class CompletedRolloutsTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "false, false"})
-    void twoRolloutsOfOneWorkloadAreRefusedUnlessThePlanStopsBetweenThem(
-             boolean alwaysStops, boolean refused) {
+    void twoRolloutsOfOneWorkloadAreRefusedUnlessThePlanStopsBetweenThem(boolean alwaysStops, boolean refused) {
         apps.start(controller().reconcile(seen -> {
             var migration = job(seen, "migrate");
             var web = server(seen, "web");

@@ -48,15 +48,14 @@ class DeclaredCleanupTest {
     @Test
     void aLastBackupPrecedesTheDropAlthoughTheServerIsDown() {
         apps.start(controller()
-                        .cleanup(
-                                FINALIZER,
-                                seen -> plan().applyAndWait(
-                                                server(seen, seen.spec().text()))
-                                        .generate(login(seen).retained())
-                                        .apply(job(seen, "backup"))
-                                        .run(new Call("drop after "
-                                                + job(seen, "backup").complete())))
-                        .reconcile(DeclaredCleanupTest::serve));
+                .cleanup(
+                        FINALIZER,
+                        seen -> plan().applyAndWait(server(seen, seen.spec().text()))
+                                .generate(login(seen).retained())
+                                .apply(job(seen, "backup"))
+                                .run(new Call(
+                                        "drop after " + job(seen, "backup").complete())))
+                .reconcile(DeclaredCleanupTest::serve));
         apps.declare("a", "broken");
 
         apps.delete("a");
@@ -73,11 +72,10 @@ class DeclaredCleanupTest {
     @ValueSource(strings = {"Orphan", "Foreground"})
     void aCleanupThatNeedsItsServerEndsAfterEachKindOfDeletion(String propagation) {
         apps.start(controller()
-                        .reconcile(DeclaredCleanupTest::serve)
-                        .cleanup(
-                                FINALIZER,
-                                seen -> plan().applyAndWait(server(seen, "server"))
-                                        .apply(job(seen, "backup"))));
+                .reconcile(DeclaredCleanupTest::serve)
+                .cleanup(
+                        FINALIZER,
+                        seen -> plan().applyAndWait(server(seen, "server")).apply(job(seen, "backup"))));
         apps.declare("a", "server");
 
         apps.cluster
@@ -96,9 +94,8 @@ class DeclaredCleanupTest {
     @Test
     void aResourceThatWasNeverReadyCanBeDeleted() {
         apps.start(controller()
-                        .reconcile(seen ->
-                                plan().applyAndWait(server(seen, "broken")).apply(job(seen, "schema")))
-                        .cleanup(FINALIZER, seen -> plan().run(new Call("unregister"))));
+                .reconcile(seen -> plan().applyAndWait(server(seen, "broken")).apply(job(seen, "schema")))
+                .cleanup(FINALIZER, seen -> plan().run(new Call("unregister"))));
         apps.declare("a", "");
 
         apps.delete("a");
@@ -111,18 +108,17 @@ class DeclaredCleanupTest {
     @ValueSource(strings = {"rollout", "applied", "created", "failure", "wait"})
     void anUnfinishedIndependentPartKeepsTheFinalizer(String step) {
         apps.start(controller()
-                        .reconcile(seen -> plan())
-                        .cleanup(
-                                FINALIZER,
-                                seen -> plan().independently(part -> switch (seen.spec()
-                                        .text()) {
-                                    case "rollout" -> part.apply(job(seen, "broken"));
-                                    case "applied" -> part.apply(Apps.plainJob(seen.childMeta("job"), "broken"));
-                                    case "created" -> part.create(Apps.plainJob(seen.childMeta("job"), "broken"));
-                                    case "failure" -> part.run(new Call("fail"));
-                                    case "wait" -> part.waitUntil(false, "it is time");
-                                    default -> part;
-                                })));
+                .reconcile(seen -> plan())
+                .cleanup(
+                        FINALIZER,
+                        seen -> plan().independently(part -> switch (seen.spec().text()) {
+                            case "rollout" -> part.apply(job(seen, "broken"));
+                            case "applied" -> part.apply(Apps.plainJob(seen.childMeta("job"), "broken"));
+                            case "created" -> part.create(Apps.plainJob(seen.childMeta("job"), "broken"));
+                            case "failure" -> part.run(new Call("fail"));
+                            case "wait" -> part.waitUntil(false, "it is time");
+                            default -> part;
+                        })));
         apps.declare("a", step);
 
         apps.delete("a");
@@ -136,10 +132,10 @@ class DeclaredCleanupTest {
     @ValueSource(booleans = {true, false})
     void eachDeletionWaitsForAJobOfItsOwnAlthoughThatHasNoOwner(boolean created) {
         apps.start(Controller.of(APP).reconcile(seen -> plan()).cleanup(FINALIZER, seen -> {
-                    V1Job export = Apps.plainJob(
-                            new V1ObjectMeta().name("export"), seen.spec().text());
-                    return (created ? plan().create(export) : plan().apply(export)).run(new Call("drop"));
-                }));
+            V1Job export =
+                    Apps.plainJob(new V1ObjectMeta().name("export"), seen.spec().text());
+            return (created ? plan().create(export) : plan().apply(export)).run(new Call("drop"));
+        }));
 
         for (String image : List.of("export", "export", "broken")) {
             apps.declare("a", image);
@@ -154,10 +150,8 @@ class DeclaredCleanupTest {
     @Test
     void aResourceThatWasRescuedFromItsDeletionGetsANewLastBackup() {
         apps.start(controller()
-                        .reconcile(seen -> plan())
-                        .cleanup(
-                                FINALIZER,
-                                seen -> plan().apply(job(seen, "backup")).run(new Call("fail"))));
+                .reconcile(seen -> plan())
+                .cleanup(FINALIZER, seen -> plan().apply(job(seen, "backup")).run(new Call("fail"))));
         apps.declare("a", "");
         apps.delete("a");
         JsonObject export = apps.export("a", "a");
@@ -173,12 +167,12 @@ class DeclaredCleanupTest {
     @Test
     void aFinalizerFollowsItsConditionAndCleanupsRunInTheirOrder() {
         apps.start(controller()
-                        .reconcile(DeclaredCleanupTest::serve)
-                        .cleanup(
-                                "example.com/first",
-                                app -> app.spec().text().equals("both"),
-                                seen -> plan().run(new Call("first")))
-                        .cleanup(FINALIZER, seen -> plan().run(new Call("second"))));
+                .reconcile(DeclaredCleanupTest::serve)
+                .cleanup(
+                        "example.com/first",
+                        app -> app.spec().text().equals("both"),
+                        seen -> plan().run(new Call("first")))
+                .cleanup(FINALIZER, seen -> plan().run(new Call("second"))));
         apps.declare("a", "both");
         apps.declare("a", "one");
         assertThat(Json.list(apps.get("a"), "metadata", "finalizers")).hasSize(1);
@@ -203,54 +197,59 @@ class DeclaredCleanupTest {
         assertThat(apps.exists("a")).isTrue();
     }
 
-@Test
-void whileDeletedReportsAsLongAsAnotherFinalizerKeepsTheResource() {
-apps.start(controller().reconcile(DeclaredCleanupTest::serve).whileDeleted(seen -> plan().condition(Condition.ready(false, "Deleting", seen.spec().text()))));
-apps.declare("a", "server");
-apps.patchMetadata("a", "{'finalizers':['example.com/other']}");
-assertThat(apps.condition("a", "Ready")).doesNotContain("Deleting");
+    @Test
+    void whileDeletedReportsAsLongAsAnotherFinalizerKeepsTheResource() {
+        apps.start(controller()
+                .reconcile(DeclaredCleanupTest::serve)
+                .whileDeleted(seen -> plan().condition(
+                                Condition.ready(false, "Deleting", seen.spec().text()))));
+        apps.declare("a", "server");
+        apps.patchMetadata("a", "{'finalizers':['example.com/other']}");
+        assertThat(apps.condition("a", "Ready")).doesNotContain("Deleting");
 
-apps.delete("a");
-assertThat(apps.condition("a", "Ready")).isEqualTo("False Deleting: server");
-apps.declare("a", "edited");
-assertThat(apps.condition("a", "Ready")).isEqualTo("False Deleting: edited");
+        apps.delete("a");
+        assertThat(apps.condition("a", "Ready")).isEqualTo("False Deleting: server");
+        apps.declare("a", "edited");
+        assertThat(apps.condition("a", "Ready")).isEqualTo("False Deleting: edited");
 
-apps.patchMetadata("a", "{'finalizers':null}");
-assertThat(apps.exists("a")).isFalse();
-}
-
-@Test
-void whileDeletedPlansOnlyAfterTheCleanupHasEnded() {
-apps.start(controller().reconcile(seen -> plan())
-.cleanup(FINALIZER, seen -> plan().waitUntil(seen.spec().text().equals("go"), "the test goes on").run(new Call("cleanup")))
-.whileDeleted(seen -> plan().run(new Call("afterwards"))));
-apps.declare("a", "");
-apps.patchMetadata("a", "{'finalizers':['" + FINALIZER + "','example.com/other']}");
-
-apps.delete("a");
-assertThat(apps.calls).isEmpty();
-
-apps.declare("a", "go");
-assertThat(apps.calls.stream().distinct()).containsExactly("cleanup", "afterwards");
-}
-
-@Test
-void theDeletionDoesNotWaitForWhileDeleted() {
-apps.start(controller().reconcile(seen -> plan()).whileDeleted(seen -> plan().waitUntil(false, "it is time")));
-apps.declare("a", "");
-
-apps.delete("a");
-
-assertThat(apps.exists("a")).isFalse();
-}
+        apps.patchMetadata("a", "{'finalizers':null}");
+        assertThat(apps.exists("a")).isFalse();
+    }
 
     @Test
-    
+    void whileDeletedPlansOnlyAfterTheCleanupHasEnded() {
+        apps.start(controller()
+                .reconcile(seen -> plan())
+                .cleanup(
+                        FINALIZER,
+                        seen -> plan().waitUntil(seen.spec().text().equals("go"), "the test goes on")
+                                .run(new Call("cleanup")))
+                .whileDeleted(seen -> plan().run(new Call("afterwards"))));
+        apps.declare("a", "");
+        apps.patchMetadata("a", "{'finalizers':['" + FINALIZER + "','example.com/other']}");
+
+        apps.delete("a");
+        assertThat(apps.calls).isEmpty();
+
+        apps.declare("a", "go");
+        assertThat(apps.calls.stream().distinct()).containsExactly("cleanup", "afterwards");
+    }
+
+    @Test
+    void theDeletionDoesNotWaitForWhileDeleted() {
+        apps.start(controller().reconcile(seen -> plan()).whileDeleted(seen -> plan().waitUntil(false, "it is time")));
+        apps.declare("a", "");
+
+        apps.delete("a");
+
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
     void whatHasNoDefaultIsDemandedWhenTheOperatorIsBuilt() {
         var plain = controller().reconcile(seen -> plan());
         var operator = Operator.named("apps");
 
-        
         assertThatThrownBy(() -> operator.controller(plain).controller(plain)).hasMessageContaining(".reconcile(name,");
         assertThatThrownBy(() -> operator.controller(controller().cleanup(FINALIZER, seen -> plan())))
                 .hasMessageContaining("has no reconciler");
@@ -259,12 +258,12 @@ assertThat(apps.exists("a")).isFalse();
     @Test
     void readyNamesTheStepForWhichTheCleanupWaitsNow() {
         apps.start(controller()
-                        .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")))
-                        .cleanup(
-                                FINALIZER,
-                                seen -> Plan.<Apps.Status>withoutStatus()
-                                        .applyAndWait(job(seen, "dump"))
-                                        .waitUntil(false, "the audit has ended")));
+                .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")))
+                .cleanup(
+                        FINALIZER,
+                        seen -> Plan.<Apps.Status>withoutStatus()
+                                .applyAndWait(job(seen, "dump"))
+                                .waitUntil(false, "the audit has ended")));
         apps.declare("a", "");
 
         apps.delete("a");
@@ -275,20 +274,22 @@ assertThat(apps.exists("a")).isFalse();
     }
 
     @Test
-void aSpecForWhichTheReconcilerThrowsDoesNotBlockTheCleanup() {
-apps.start(controller().cleanup(FINALIZER, seen -> plan().apply(job(seen, "dump")).run(new Call("drop"))).reconcile(seen -> {
-if (seen.spec().text().equals("typo")) {
-throw new IllegalArgumentException("the spec has a typo");
-}
-return plan();
-}));
-apps.declare("a", "");
-apps.declare("a", "typo");
+    void aSpecForWhichTheReconcilerThrowsDoesNotBlockTheCleanup() {
+        apps.start(controller()
+                .cleanup(FINALIZER, seen -> plan().apply(job(seen, "dump")).run(new Call("drop")))
+                .reconcile(seen -> {
+                    if (seen.spec().text().equals("typo")) {
+                        throw new IllegalArgumentException("the spec has a typo");
+                    }
+                    return plan();
+                }));
+        apps.declare("a", "");
+        apps.declare("a", "typo");
 
-apps.delete("a");
+        apps.delete("a");
 
-assertThat(apps.exists("a")).isFalse();
-assertThat(apps.countJobs()).isOne();
-assertThat(apps.calls).contains("drop");
-}
+        assertThat(apps.exists("a")).isFalse();
+        assertThat(apps.countJobs()).isOne();
+        assertThat(apps.calls).contains("drop");
+    }
 }

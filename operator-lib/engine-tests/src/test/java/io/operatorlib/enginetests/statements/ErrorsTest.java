@@ -40,23 +40,22 @@ class ErrorsTest {
                 new ServiceConfigurationError(TEXT, new IOException("no such file")));
     }
 
-    private void start( Error error) {
-        apps.start(
-                Apps.controller()
-                        .handles(Register.class, (action, seen, context) -> {
-                            if (fails) {
-                                throw error;
-                            }
-                        })
-                        .cleanup(Apps.FINALIZER, seen -> {
-                            if (fails) {
-                                throw error;
-                            }
-                            return Plan.withoutStatus();
-                        })
-                        .reconcile(seen -> Plan.of(new Apps.Status(0))
-                                .run(new Register())
-                                .condition(Condition.ready(true, "Registered", ""))));
+    private void start(Error error) {
+        apps.start(Apps.controller()
+                .handles(Register.class, (action, seen, context) -> {
+                    if (fails) {
+                        throw error;
+                    }
+                })
+                .cleanup(Apps.FINALIZER, seen -> {
+                    if (fails) {
+                        throw error;
+                    }
+                    return Plan.withoutStatus();
+                })
+                .reconcile(seen -> Plan.of(new Apps.Status(0))
+                        .run(new Register())
+                        .condition(Condition.ready(true, "Registered", ""))));
         apps.declare("a", "one");
         fails = true;
     }
@@ -74,9 +73,9 @@ class ErrorsTest {
                 }));
     }
 
-    private void assertThatStepFails( Error error) {
+    private void assertThatStepFails(Error error) {
         apps.surroundings = ErrorsTest::ignoreCaughtErrors;
-        start( error);
+        start(error);
 
         apps.declare("a", "two");
 

@@ -49,11 +49,9 @@ class FailedPollTest {
 
     @ParameterizedTest
     @CsvSource({"false, true", "true, false"})
-    void anEditDuringAnOutageIsReportedAndCarriedOutSoonAfterwards(
-             boolean expected, boolean likeAStep) {
+    void anEditDuringAnOutageIsReportedAndCarriedOutSoonAfterwards(boolean expected, boolean likeAStep) {
         var options = ControllerOptions.of(APP);
-        apps.start(expected ? options.expectsFailedPolls() : options,
-                polling().reconcile(FailedPollTest::follow));
+        apps.start(expected ? options.expectsFailedPolls() : options, polling().reconcile(FailedPollTest::follow));
         apps.declare("a", "small");
         down = true;
         polls = 0;
@@ -124,10 +122,10 @@ class FailedPollTest {
     @Test
     void theAnswerOfAnotherPollDoesNotHideTheFailure() {
         apps.start(polling()
-                        .polls(Quota.class, Duration.ofHours(1), seen -> {
-                            throw new IOException("503");
-                        })
-                        .reconcile(FailedPollTest::follow));
+                .polls(Quota.class, Duration.ofHours(1), seen -> {
+                    throw new IOException("503");
+                })
+                .reconcile(FailedPollTest::follow));
 
         apps.declare("a", "");
 
@@ -169,7 +167,8 @@ class FailedPollTest {
     @Test
     void aHarmlessFailureOfAStepDoesNotHideThePoll() {
         down = true;
-        apps.start(ControllerOptions.of(APP).readyDespite(Outcome.Failed::writes),
+        apps.start(
+                ControllerOptions.of(APP).readyDespite(Outcome.Failed::writes),
                 polling().reconcile(seen -> follow(seen).independently(part -> part.apply(Apps.map(seen, "INVALID")))));
 
         apps.declare("a", "");
@@ -180,13 +179,13 @@ class FailedPollTest {
     @Test
     void aMissingObjectIsAnAnswer() {
         apps.start(Controller.of(APP)
-                        .reads(
-                                V1Secret.class,
-                                Remote.class,
-                                (seen, secrets) -> new Remote(secrets.apply("optional")
-                                        .orElseThrow(IOException::new)
-                                        .getType()))
-                        .reconcile(seen -> plan()));
+                .reads(
+                        V1Secret.class,
+                        Remote.class,
+                        (seen, secrets) -> new Remote(secrets.apply("optional")
+                                .orElseThrow(IOException::new)
+                                .getType()))
+                .reconcile(seen -> plan()));
 
         apps.declare("a", "");
 

@@ -1,17 +1,11 @@
 package io.operatorlib.enginetests.statements;
 
-import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.internal.kube.KubeClient;
-import io.operatorlib.internal.kube.KindRef;
-import io.operatorlib.ResourceKey;
-import io.operatorlib.crd.Crd;
-import static io.operatorlib.enginetests.statements.Apps.map;
-import static io.operatorlib.enginetests.statements.Apps.claim;
 import static io.operatorlib.enginetests.statements.Apps.APP;
 import static io.operatorlib.enginetests.statements.Apps.FINALIZER;
 import static io.operatorlib.enginetests.statements.Apps.controller;
 import static io.operatorlib.enginetests.statements.Apps.job;
 import static io.operatorlib.enginetests.statements.Apps.login;
+import static io.operatorlib.enginetests.statements.Apps.map;
 import static io.operatorlib.enginetests.statements.Apps.plan;
 import static io.operatorlib.enginetests.statements.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,11 +23,16 @@ import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.Rollout;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.statements.Apps.Call;
 import io.operatorlib.enginetests.statements.Apps.Spec;
 import io.operatorlib.enginetests.statements.Apps.Status;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.KubeClient;
+import io.operatorlib.testing.apiserver.Caller;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +80,8 @@ class RecordLifeTest {
 
     @Test
     void pruningForgetsNoJobOfAnotherController() {
-        apps.start(controller().reconcile("search", RecordLifeTest::search),
+        apps.start(
+                controller().reconcile("search", RecordLifeTest::search),
                 controller().reconcile("other", seen -> plan().prune()));
         apps.declare("a", "on");
 
@@ -110,7 +110,10 @@ class RecordLifeTest {
     @Test
     void theRecordsInANamespaceGoWithIt() {
         var sandbox = APP.clusterScoped();
-        apps.start(Controller.of(sandbox).owns(V1Namespace.class).owns(V1Job.class).reconcile(seen -> {
+        apps.start(Controller.of(sandbox)
+                .owns(V1Namespace.class)
+                .owns(V1Job.class)
+                .reconcile(seen -> {
                     var secret = new V1Secret().metadata(seen.childMeta("login").namespace("a-dev"));
                     var stage = plan().apply(new V1Namespace().metadata(seen.childMeta("dev")))
                             .generate(GeneratedSecret.of(secret).password("password"))
@@ -165,8 +168,7 @@ class RecordLifeTest {
     @Test
     void twoControllersCannotShareTheKeyOfAnAction() {
         Reconciler<Spec, Status> register = seen -> plan().runOnce("registered", "yes", new Call("register"));
-        apps.start(controller().reconcile("one", register),
-                controller().reconcile("two", register));
+        apps.start(controller().reconcile("one", register), controller().reconcile("two", register));
 
         apps.declare("a", "");
 
@@ -263,7 +265,8 @@ class RecordLifeTest {
     @ParameterizedTest
     @CsvSource({"first-size, True", "another-key, False Recreated"})
     void anExportAsksNothingIfTheAuthorKeepsAllItsValues(String secondKey, String reconciled) {
-        apps.start(ControllerOptions.of(APP).keepsWhenRecreated("first-text").keepsWhenRecreated(secondKey),
+        apps.start(
+                ControllerOptions.of(APP).keepsWhenRecreated("first-text").keepsWhenRecreated(secondKey),
                 controller()
                         .reconcile(seen -> plan().remember(
                                         "first-text",
@@ -314,33 +317,33 @@ class RecordLifeTest {
     }
 
     @Test
-void valuesWithoutAUidCountAlsoAfterARestart() {
-storeValueWithoutUid();
+    void valuesWithoutAUidCountAlsoAfterARestart() {
+        storeValueWithoutUid();
 
-for (int start = 0; start < 2; start++) {
-apps.start(databases());
-assertThat(apps.reconciled("a")).startsWith("True");
-}
-apps.delete("a");
+        for (int start = 0; start < 2; start++) {
+            apps.start(databases());
+            assertThat(apps.reconciled("a")).startsWith("True");
+        }
+        apps.delete("a");
 
-assertThat(apps.calls).containsExactly("drop db-a");
-}
+        assertThat(apps.calls).containsExactly("drop db-a");
+    }
 
-/** Stores a resource with a remembered value as release 0.2.0 has left it. */
-private void storeValueWithoutUid() {
-apps.cluster.create(Json.parse(Crd.hub(APP).json()));
-apps.settle();
-var client = new KubeClient(apps.cluster.server().as(Caller.ADMIN));
-client.create(KindRef.of(APP), "default", Json.parse("""
+    /** Stores a resource with a remembered value as release 0.2.0 has left it. */
+    private void storeValueWithoutUid() {
+        apps.cluster.create(Json.parse(Crd.hub(APP).json()));
+        apps.settle();
+        var client = new KubeClient(apps.cluster.server().as(Caller.ADMIN));
+        client.create(KindRef.of(APP), "default", Json.parse("""
                 {metadata: {name: a, finalizers: ['example.com/data'], annotations: {
                    'operatorlib.io/remembered': '{"namespace":"default","name":"a","origin":"default","copy":"40fb383fd06f978a"}',
                    'remembered.operatorlib.io/database': 'db-a'}},
                  spec: {text: ''}}"""), "apps");
-client.mergePatch(KindRef.of(APP), new ResourceKey("default", "a"), "status", Json.parse("""
+        client.mergePatch(KindRef.of(APP), new ResourceKey("default", "a"), "status", Json.parse("""
                 {status: {count: 0, observedGeneration: 1, conditions: [
                    {type: Remembered, status: 'True', lastTransitionTime: '2030-01-01T00:01:30Z', reason: CopyOfAnnotations,
                     message: '{"namespace":"default","name":"a","origin":"default","values":{"database":"db-a"}}'}]}}"""), "apps");
-}
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -1,26 +1,25 @@
 package io.operatorlib.enginetests.statements;
 
-import io.operatorlib.Pods;
-import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
-import io.kubernetes.client.openapi.models.V1StatefulSet;
-import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
-import static io.operatorlib.enginetests.statements.Apps.server;
-import static io.operatorlib.enginetests.statements.Apps.pods;
 import static io.operatorlib.enginetests.statements.Apps.claim;
 import static io.operatorlib.enginetests.statements.Apps.controller;
 import static io.operatorlib.enginetests.statements.Apps.login;
 import static io.operatorlib.enginetests.statements.Apps.map;
 import static io.operatorlib.enginetests.statements.Apps.plan;
+import static io.operatorlib.enginetests.statements.Apps.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Pods;
 import io.operatorlib.Resources;
 import io.operatorlib.enginetests.statements.Apps.Call;
 import io.operatorlib.enginetests.statements.Apps.Spec;
@@ -167,7 +166,7 @@ class SecretRulesTest {
 
     @Test
     void theRotationOfASuppliedSecretWarnsAndAllOtherStepsRun() {
-        apps.start( controller().reconcile(seen -> {
+        apps.start(controller().reconcile(seen -> {
             String request = seen.spec().text();
             return plan().generate(login(seen).rotatedPer(request))
                     .remember("rotation", request)
@@ -191,7 +190,7 @@ class SecretRulesTest {
 
     @ParameterizedTest
     @CsvSource({"supplied, False SecretProtected", "a-data, True", "retained, True"})
-    void aPasswordMustOutliveEachMountedClaim( String mounted, String reconciled) {
+    void aPasswordMustOutliveEachMountedClaim(String mounted, String reconciled) {
         apps.start(controller().reconcile(seen -> {
             var template = mountWithPassword(mounted);
             return plan().generate(mounted.equals("retained") ? login(seen).retained() : login(seen))

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.statements;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.operatorlib.enginetests.statements.Apps.controller;
 import static io.operatorlib.enginetests.statements.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import io.operatorlib.Plan;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects without an owner reference that two resources name. */
 class SharedObjectsTest {
@@ -30,10 +30,8 @@ class SharedObjectsTest {
             var template = new V1Secret()
                     .metadata(seen.ownedMeta("login"))
                     .putStringDataItem("host", seen.meta().name());
-            return plan().generate(GeneratedSecret.of(template)
-                    .password("password")
-                    .retained()
-                    );
+            return plan().generate(
+                            GeneratedSecret.of(template).password("password").retained());
         }));
         apps.declare("a", "");
         if (!hasRecord) { // as release 0.2.0 has left it
@@ -57,7 +55,7 @@ class SharedObjectsTest {
             var key = GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta("key")))
                     .password("key")
                     .retained();
-            return plan().generate( key);
+            return plan().generate(key);
         }));
         apps.declare("a", "");
         var stored = apps.cluster.get(V1Secret.class, "key").orElseThrow().getMetadata();

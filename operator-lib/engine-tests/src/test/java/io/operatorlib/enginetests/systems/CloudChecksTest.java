@@ -47,8 +47,7 @@ class CloudChecksTest {
     }
 
     private static void runBusyObjects(ChaosScenario<?> scenario) throws Throwable {
-        Checks
-                .tests(scenario)
+        Checks.tests(scenario)
                 .filter(test -> test.getDisplayName().equals("busyObjects"))
                 .findFirst()
                 .orElseThrow()

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.systems;
 
-import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.systems.Broker.QUEUE;
 import static io.operatorlib.enginetests.systems.Broker.TENANT;
 import static io.operatorlib.enginetests.systems.Broker.TENANTS;
@@ -13,8 +12,9 @@ import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
-import io.operatorlib.Plan;
 import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.enginetests.systems.Broker.Queue;
 import io.operatorlib.enginetests.systems.Broker.Spec;
 import io.operatorlib.enginetests.systems.Broker.Status;
@@ -451,7 +451,8 @@ class ExternalObjectsTest {
                         .kind(QUEUE, broker.queues))
                 .cleanup("example.com/backup", seen -> Plan.withoutStatus());
 
-        assertThat(ValueInternals.declarationsOf(controller.reconcile(Broker::planQueues)).cleanups())
+        assertThat(ValueInternals.declarationsOf(controller.reconcile(Broker::planQueues))
+                        .cleanups())
                 .extracting(DeclaredCleanup::finalizer)
                 .containsExactly("example.com/backup", "example.com/second", "example.com/first");
     }

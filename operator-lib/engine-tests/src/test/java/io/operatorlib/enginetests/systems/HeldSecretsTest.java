@@ -1,12 +1,12 @@
 package io.operatorlib.enginetests.systems;
 
-import io.operatorlib.ValueInternals;
 import static io.operatorlib.enginetests.systems.Broker.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Plan;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.access.CleanupAccess;
 import io.operatorlib.internal.json.Json;
 import java.time.Duration;

@@ -27,7 +27,7 @@ class StatementsOnDataTest {
                 .kind(kind, new InMemoryObjects<>());
     }
 
-    private static Operator build( ExternalSystem<Spec, Status> system) {
+    private static Operator build(ExternalSystem<Spec, Status> system) {
         return Operator.named("tenants")
                 .controller(Controller.of(TENANT).manages(system).reconcile(seen -> Plan.withoutStatus()));
     }
@@ -35,8 +35,7 @@ class StatementsOnDataTest {
     @Test
     void aKindWithoutAStatementIsRefusedWithBothChoices() {
         assertThatIllegalArgumentException()
-                .isThrownBy(
-                        () -> build( createSystem(QUEUE).keptIf(tenant -> true)))
+                .isThrownBy(() -> build(createSystem(QUEUE).keptIf(tenant -> true)))
                 .withMessageContainingAll(
                         "the kind queue of example.com/broker",
                         "ExternalKind.of(\"queue\", Queue.class).holdsData()",
@@ -46,7 +45,7 @@ class StatementsOnDataTest {
     @Test
     void aSystemWithDataAndWithoutAStatementIsRefusedWithBothChoices() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> build( createSystem(QUEUE.holdsData())))
+                .isThrownBy(() -> build(createSystem(QUEUE.holdsData())))
                 .withMessageContainingAll(
                         "the deletion of a Tenant", "keptIf(resource -> true)", "keptIf(resource -> false)");
     }
@@ -54,9 +53,9 @@ class StatementsOnDataTest {
     @Test
     void eitherChoiceIsAccepted() {
         assertThatNoException().isThrownBy(() -> {
-            build( createSystem(QUEUE.holdsNoData()));
-            build( createSystem(QUEUE.holdsData()).keptIf(tenant -> true));
-            build( createSystem(QUEUE.holdsData()).keptIf(tenant -> false));
+            build(createSystem(QUEUE.holdsNoData()));
+            build(createSystem(QUEUE.holdsData()).keptIf(tenant -> true));
+            build(createSystem(QUEUE.holdsData()).keptIf(tenant -> false));
         });
     }
 

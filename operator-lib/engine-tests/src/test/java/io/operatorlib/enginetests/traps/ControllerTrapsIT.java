@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
+import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.Operator;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.Sim;
@@ -166,14 +166,13 @@ class ControllerTrapsIT {
         var server = ApiServer.create(scheduler);
         var atWork = new AtomicInteger();
         var calls = new AtomicInteger();
-        var operator = Operator.named("ours")
-                .controller(Controller.of(MAPS).reconcile(seen -> {
-                    atWork.incrementAndGet();
-                    calls.incrementAndGet();
-                    TrapServer.pass(A_WHILE);
-                    atWork.decrementAndGet();
-                    return Plan.withoutStatus();
-                }));
+        var operator = Operator.named("ours").controller(Controller.of(MAPS).reconcile(seen -> {
+            atWork.incrementAndGet();
+            calls.incrementAndGet();
+            TrapServer.pass(A_WHILE);
+            atWork.decrementAndGet();
+            return Plan.withoutStatus();
+        }));
         server.as(Caller.ADMIN)
                 .send(io.operatorlib.spi.ApiRequest.of(
                                 io.operatorlib.spi.ApiRequest.Method.POST, "/api/v1/namespaces/default/configmaps")

@@ -54,9 +54,13 @@ class FailureTest {
 
     static Stream<Arguments> exceptions() {
         return Stream.of(
-                arguments(APPLY, new KindNotServedException(KindRef.assumed("example.com/v1", "Route")), Cause.KIND_NOT_SERVED),
+                arguments(
+                        APPLY,
+                        new KindNotServedException(KindRef.assumed("example.com/v1", "Route")),
+                        Cause.KIND_NOT_SERVED),
                 arguments(APPLY, new KubeApi.NoReplyException("no answer"), Cause.UNAVAILABLE),
-                arguments(APPLY, new StepRefusedException(StepRefusedException.REVERTED, "changed back"), Cause.CONFLICT),
+                arguments(
+                        APPLY, new StepRefusedException(StepRefusedException.REVERTED, "changed back"), Cause.CONFLICT),
                 arguments(APPLY, new IllegalArgumentException("no kind"), Cause.RECONCILER_FAILED),
                 arguments(ACTION, new ActionRejectedException("NoQuorum", "no quorum"), Cause.ACTION_FAILED),
                 arguments(ACTION, refuse(502, "", "bad gateway"), Cause.ACTION_FAILED),
@@ -74,11 +78,14 @@ class FailureTest {
 
     @Test
     void anActionThatTakesTooLongHasExceededItsDeadline() {
-        assertThat(show(Failure.deadline(ACTION, Duration.ofSeconds(30))).cause()).isEqualTo(Cause.DEADLINE_EXCEEDED);
+        assertThat(show(Failure.deadline(ACTION, Duration.ofSeconds(30))).cause())
+                .isEqualTo(Cause.DEADLINE_EXCEEDED);
     }
 
     @Test
     void aResourceThatCannotBeReadIsUndecodable() {
-        assertThat(show(Failure.ofUndecodable(StepName.of("Observe"), "Undecodable", "spec.size")).cause()).isEqualTo(Cause.UNDECODABLE);
+        assertThat(show(Failure.ofUndecodable(StepName.of("Observe"), "Undecodable", "spec.size"))
+                        .cause())
+                .isEqualTo(Cause.UNDECODABLE);
     }
 }

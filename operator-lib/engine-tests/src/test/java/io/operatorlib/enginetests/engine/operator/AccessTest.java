@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.engine.operator;
 
-import io.operatorlib.ValueInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
@@ -14,6 +13,7 @@ import io.operatorlib.ControllerOptions;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
@@ -219,9 +219,13 @@ class AccessTest {
             "create leases", "get leases", "update leases", "update secrets", "patch secrets", "delete secrets"
         };
 
-        assertThat(grants(operator.rbacManifests())).contains("update leases in default").doesNotContain(wide);
+        assertThat(grants(operator.rbacManifests()))
+                .contains("update leases in default")
+                .doesNotContain(wide);
         assertThat(grants(operator.namespaces(List.of("a")).rbacManifests()))
-                .contains("list secrets in a").doesNotContain("update leases in a", "patch secrets in a").doesNotContain(wide);
+                .contains("list secrets in a")
+                .doesNotContain("update leases in a", "patch secrets in a")
+                .doesNotContain(wide);
         assertThat(grants(operator.installManifest("--image=greeter:1")))
                 .contains("list secrets")
                 .doesNotContain(wide);

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.engine.operator;
 
-import io.operatorlib.ValueInternals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -10,6 +9,7 @@ import io.operatorlib.ExternalAction;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -136,22 +136,19 @@ class DryRunTest {
         var output = new StringBuilder();
         var crds = new CrdRegistration(
                 List.of(), "greeter", CrdPolicy.CHECK, crd -> crd, List.of(), List.of(), new DeletedCrds());
-        var settings = new EngineSettings(
-                List.of(),
-                Map.of(),
-                false,
-                Map.of(),
-                null,
-                null,
-                false,
-                Map.of());
+        var settings = new EngineSettings(List.of(), Map.of(), false, Map.of(), null, null, false, Map.of());
         world.sim.program(
                 "dry-run",
                 () -> world.server.as(Caller.ADMIN),
                 ports -> ports.scheduler().fork("dry-run", () -> {
                     var controller = Controller.of(kind).reconcile(seen -> planSlowly(ports.scheduler()));
                     try {
-                        new DryRun("greeter", List.of(ValueInternals.declarationsOf(controller)), crds, settings, ports.environment())
+                        new DryRun(
+                                        "greeter",
+                                        List.of(ValueInternals.declarationsOf(controller)),
+                                        crds,
+                                        settings,
+                                        ports.environment())
                                 .print(output::append);
                     } catch (InterruptedException | IllegalStateException e) {
                         output.append(e);

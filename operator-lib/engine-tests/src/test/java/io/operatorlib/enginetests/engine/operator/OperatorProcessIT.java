@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.internal.crd.CrdRegistrar;
-import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.testing.apiserver.ApiServer;

@@ -3,9 +3,9 @@ package io.operatorlib.enginetests.engine.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.RunningOperator;
-import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.leader.LeaderElection;

@@ -3,9 +3,9 @@ package io.operatorlib.enginetests.engine.watching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Controller;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import java.time.Duration;

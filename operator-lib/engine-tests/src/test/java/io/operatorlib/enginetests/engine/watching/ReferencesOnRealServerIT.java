@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
+import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.enginetests.engine.watching.SecretsWorld.Way;

@@ -18,11 +18,11 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
-import io.operatorlib.Operator;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
@@ -192,8 +192,7 @@ class ReferencesTest {
         site.secret("a", "1");
         world.greet("g0", "vault/a");
         world.greet("g1", "a");
-        site.start(
-                Operator.named("greeter").namespaces(List.of("default")).controller(Way.DECLARED.controller()));
+        site.start(Operator.named("greeter").namespaces(List.of("default")).controller(Way.DECLARED.controller()));
 
         assertShown(-1, 1);
         assertThat(site.reconciled("g0"))

@@ -145,6 +145,7 @@ class CrdRegistrarTest {
     @Test
     void theCheckPolicyWritesNothing() throws Exception {
         JsonObject old = Json.parse(live("True", "True").replace("\"text\"", "\"words\""));
+        Json.object(old, "metadata").remove("annotations");
         api.reply(200, old.toString()).reply(404, NOT_THERE);
         var checking = new CrdRegistrar(api, scheduler, "tester", CrdPolicy.CHECK);
         checking.register(withoutRevision());
@@ -156,6 +157,7 @@ class CrdRegistrarTest {
     @Test
     void anOperatorWithoutWritePermissionContinuesWithACrdThatDiffers() throws Exception {
         JsonObject old = Json.parse(live("True", "True").replace("\"text\"", "\"words\""));
+        Json.object(old, "metadata").remove("annotations");
         api.reply(200, old.toString()).reply(201, "{\"status\":{\"allowed\":false}}");
         registrar.register(withoutRevision());
 

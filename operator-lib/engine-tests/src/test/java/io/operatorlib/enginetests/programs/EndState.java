@@ -59,7 +59,7 @@ record EndState(List<Item> objects, List<Item> warnings) {
         return String.join(
                 " ",
                 item.path(),
-                item.at("metadata.labels"),
+                item.at("metadata.labels").replace(item.uid(), "its UID"),
                 item.at(item.is("jobs") ? "spec.template.spec" : "spec"),
                 item.is("secrets") ? "" : item.at("data"),
                 conditions.toString());

@@ -67,7 +67,7 @@ class CrdsTest {
                 breaks.add("gone: " + name);
             } else {
                 CrdCompatibility.between(before.toString(), after.toString())
-                        .of(Impact.BREAKING)
+                        .changes(Impact.BREAKING)
                         .forEach(change -> breaks.add(name + " " + change));
             }
         });

@@ -20,7 +20,7 @@ final class Jars {
 
     private Jars() {}
 
-    /** What programs of the releases run on. They lack the module for fabric8, which changes how classes are read. */
+    /** What the examples of a release run on. They lack the module for fabric8, which changes how classes are read. */
     static List<Path> today() {
         return todayWithAllModules().stream()
                 .filter(jar -> !artifactId(jar).equals("operator-lib-fabric8"))
@@ -46,7 +46,7 @@ final class Jars {
     }
 
     static String artifactId(Path jar) {
-        return jar.getFileName().toString().replaceFirst("-v?\\d.*", "");
+        return jar.getFileName().toString().replaceFirst("-v?\\d.*|\\.jar$", "");
     }
 
     static List<Path> concat(List<Path> first, List<Path> second) {

@@ -21,7 +21,8 @@ final class Javac {
                 .flatMap(source ->
                         Files.isDirectory(source) ? Jars.files(source, Integer.MAX_VALUE).stream() : Stream.of(source))
                 .map(Path::toString)
-                .filter(file -> file.endsWith(".java"))
+                // main code and tests may both describe a package
+                .filter(file -> file.endsWith(".java") && !file.endsWith("package-info.java"))
                 .forEach(arguments::add);
         var messages = new ByteArrayOutputStream();
         if (ToolProvider.getSystemJavaCompiler().run(null, messages, messages, arguments.toArray(String[]::new)) != 0) {

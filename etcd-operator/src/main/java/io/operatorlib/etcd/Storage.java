@@ -35,7 +35,10 @@ public record Storage(@Nullable EmptyDir emptyDir, @Nullable Persistent persiste
      * @param storageClassName by default the default class of the Kubernetes cluster
      * @param retention what happens to a volume when its member is removed, and when the cluster is deleted
      */
-    public record Persistent(String size, @Nullable String storageClassName, @Nullable Retention retention) {
+    public record Persistent(
+            String size,
+            @Nullable String storageClassName,
+            @Nullable Retention retention) {
 
         public boolean retained() {
             return retention == Retention.RETAIN;

@@ -2,7 +2,6 @@ package io.operatorlib.etcd;
 
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Operator;
-import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
@@ -12,6 +11,7 @@ import io.operatorlib.etcd.internal.continuous.Uploaders;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.model.ModelEtcdClient;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.testing.apiserver.Webhooks;
 import java.util.List;
 import java.util.Optional;

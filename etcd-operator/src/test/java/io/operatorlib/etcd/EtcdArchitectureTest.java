@@ -124,7 +124,7 @@ final class EtcdArchitectureTest {
             Map.entry(Part.COMPOSITION, Set.of(Part.values())));
 
     private static final Set<Class<?>> USERS_OF_INTERNAL_PACKAGES =
-            Set.of(EtcdOperator.class,  JetcdEtcd.class, Planner.class, Storage.class);
+            Set.of(EtcdOperator.class, JetcdEtcd.class, Planner.class, Storage.class);
 
     private static final DescribedPredicate<JavaClass> PLANNER = among(
             "belong to the planner",

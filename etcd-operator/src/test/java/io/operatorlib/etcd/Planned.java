@@ -1,9 +1,9 @@
 package io.operatorlib.etcd;
 
-import io.operatorlib.ValueInternals;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.steps.Step;
 import java.util.List;
 import java.util.Map;

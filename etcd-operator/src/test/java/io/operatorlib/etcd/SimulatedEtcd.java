@@ -35,10 +35,7 @@ record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRunti
         var kubernetes = SimCluster.running(
                 sim,
                 ports -> EtcdOperator.create(
-                                new ModelEtcdClient(model, ports),
-                                image,
-                                /* readsNodes= */ false,
-                                /* servesV1beta2= */ true));
+                        new ModelEtcdClient(model, ports), image, /* readsNodes= */ false, /* servesV1beta2= */ true));
         var node = KubeletSettings.ofNode("node").events(false);
         kubernetes.program(
                 "kubelet", ports -> new Kubelet(ports.kubeApi(), ports.scheduler(), runtime.containers(), node).run());

@@ -38,8 +38,7 @@ class InstancePodTest {
     }
 
     private static ClusterSpec spec(ClusterSpec.@Nullable Storage storage) {
-        return new ClusterSpec(
-                3, null, storage, null, null, null, null, null, new ClusterSpec.Failover(7, null), null);
+        return new ClusterSpec(3, null, storage, null, null, null, null, null, new ClusterSpec.Failover(7, null), null);
     }
 
     @Test
@@ -102,8 +101,10 @@ class InstancePodTest {
         var former = observe(spec(null), instance("db-1", null, "former-default"));
         var current = observe(spec(null), instance("db-1", null, ClusterSpec.IMAGE));
 
-        assertThat(InstanceImage.rememberDefault(former, Plan.withoutStatus())).isEqualTo(Plan.withoutStatus().remember("default-image", "former-default"));
-        assertThat(InstanceImage.rememberDefault(current, Plan.withoutStatus()).hasSteps()).isFalse();
+        assertThat(InstanceImage.rememberDefault(former, Plan.withoutStatus()))
+                .isEqualTo(Plan.withoutStatus().remember("default-image", "former-default"));
+        assertThat(InstanceImage.rememberDefault(current, Plan.withoutStatus()).hasSteps())
+                .isFalse();
     }
 
     @Test

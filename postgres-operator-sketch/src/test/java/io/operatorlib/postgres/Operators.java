@@ -2,8 +2,8 @@ package io.operatorlib.postgres;
 
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Operator;
-import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.crd.ConversionWebhook;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.testing.apiserver.Webhooks;
 import java.util.List;
 import java.util.function.Function;

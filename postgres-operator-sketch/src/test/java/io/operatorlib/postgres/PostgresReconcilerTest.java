@@ -2,7 +2,6 @@ package io.operatorlib.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.PlannedSteps;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -14,6 +13,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
 import io.operatorlib.agent.AgentConfig;
+import io.operatorlib.testing.PlannedSteps;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,7 +64,9 @@ class PostgresReconcilerTest {
         var maps = PlannedSteps.of(plan).objects(V1ConfigMap.class);
         V1ConfigMap last = maps.get(maps.size() - 1);
         assertThat(plan.withoutReports())
-                .isEqualTo(ClusterResources.applyAll(seen.build(), true).create(last).withoutReports());
+                .isEqualTo(ClusterResources.applyAll(seen.build(), true)
+                        .create(last)
+                        .withoutReports());
         var first = AgentConfig.read(last, Designation.class);
         assertThat(first.primary()).isEqualTo("db-1");
         assertThat(first.system()).isEmpty();
@@ -79,9 +81,12 @@ class PostgresReconcilerTest {
             var plan = new PostgresReconciler(tokens).reconcile(seen);
             var designation = PlannedSteps.of(plan).objects(V1ConfigMap.class).get(0);
             assertThat(plan.withoutReports())
-                    .isEqualTo(ClusterResources.applyAll(seen, tokens).create(designation).withoutReports());
+                    .isEqualTo(ClusterResources.applyAll(seen, tokens)
+                            .create(designation)
+                            .withoutReports());
         }
-        assertThat(ClusterResources.secret(seen, true).keys()).containsExactly("agent-token", "replication", "superuser");
+        assertThat(ClusterResources.secret(seen, true).keys())
+                .containsExactly("agent-token", "replication", "superuser");
         assertThat(ClusterResources.secret(seen, false).keys()).containsExactly("replication", "superuser");
     }
 
@@ -105,7 +110,8 @@ class PostgresReconcilerTest {
     void nothingIsChangedBeforeTheInstancesAnsweredOrWhileTheClusterIsPaused() {
         var map = configMap(Designation.first("db-1", Map.of()));
         assertThat(plan(seen(spec(null, null)).owned(V1ConfigMap.class, List.of(map)))
-                        .hasSteps()).isFalse();
+                        .hasSteps())
+                .isFalse();
         var paused = plan(seen(spec(null, true))
                 .owned(V1ConfigMap.class, List.of(map))
                 .externalState(Instances.class, ExternalState.known(new Instances(new TreeMap<>()))));
@@ -144,8 +150,7 @@ class PostgresReconcilerTest {
             var meta = new Meta("default", name, "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
             var resource = new Resource<>(meta, spec(null, null), (PostgresStatus) null);
             var plan = new PostgresReconciler(true)
-                    .reconcile(Observed.of(PostgresCluster.KIND, resource)
-                            .build());
+                    .reconcile(Observed.of(PostgresCluster.KIND, resource).build());
             assertThat(plan.hasSteps()).isFalse();
             assertThat(condition(plan, "SpecAccepted").message()).contains("metadata.name");
         }

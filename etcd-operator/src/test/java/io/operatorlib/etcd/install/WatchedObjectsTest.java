@@ -2,9 +2,9 @@ package io.operatorlib.etcd.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.ValueInternals;
 import io.operatorlib.Controller;
 import io.operatorlib.Selection;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.JetcdEtcd;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
@@ -28,7 +28,9 @@ final class WatchedObjectsTest {
                     Controllers.backups(image, Uploaders.overHttp()),
                     Controllers.restores(image))) {
                 selections.addAll(controller.owned());
-                ValueInternals.declarationsOf(controller).watches().forEach(watched -> selections.add(watched.selection()));
+                ValueInternals.declarationsOf(controller)
+                        .watches()
+                        .forEach(watched -> selections.add(watched.selection()));
             }
         }
 

@@ -95,8 +95,7 @@ public final class TestCluster {
     }
 
     private void runOperator() {
-        kubernetes.operator(
-                program((etcd, name) -> EtcdOperator.ofClusters(etcd)));
+        kubernetes.operator(program((etcd, name) -> EtcdOperator.ofClusters(etcd)));
     }
 
     /** A cluster with all versions of the custom resources, and their conversion webhook. */
@@ -126,10 +125,7 @@ public final class TestCluster {
 
     /** A cluster whose operator sees etcd through a client that is wrong. */
     static TestCluster deceived(Sim sim, InstallManifestRbac role, UnaryOperator<Etcd> deception) {
-        return of(
-                sim,
-                role,
-                etcd -> EtcdOperator.ofClusters(deception.apply(etcd)));
+        return of(sim, role, etcd -> EtcdOperator.ofClusters(deception.apply(etcd)));
     }
 
     public static TestCluster of(Sim sim, InstallManifestRbac role, Function<Etcd, Operator> operator) {

@@ -1,9 +1,9 @@
 package io.operatorlib.postgres.demo;
 
 import io.operatorlib.testing.cluster.LocalCluster;
+import io.operatorlib.testing.internal.story.Teller;
 import io.operatorlib.testing.network.TcpProxy;
 import io.operatorlib.testing.network.Traffic;
-import io.operatorlib.testing.internal.story.Teller;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

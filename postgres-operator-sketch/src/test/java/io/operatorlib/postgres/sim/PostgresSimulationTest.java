@@ -2,11 +2,11 @@ package io.operatorlib.postgres.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.testing.internal.injection.CrashPoints;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
-import io.operatorlib.testing.internal.Scenario;
 import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.internal.Scenario;
+import io.operatorlib.testing.internal.injection.CrashPoints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,12 +9,12 @@ import io.operatorlib.quickstart.OnCluster;
 import io.operatorlib.quickstart.Upgrade;
 import io.operatorlib.quickstart.WebhookScenario;
 import io.operatorlib.testing.internal.local.Kubectl;
-import testsupport.KubectlSession;
 import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import testsupport.KubectlSession;
 
 /**
  * The tests of the operator on a real Kubernetes cluster.

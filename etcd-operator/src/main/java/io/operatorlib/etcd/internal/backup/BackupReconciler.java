@@ -1,7 +1,7 @@
 package io.operatorlib.etcd.internal.backup;
 
-import io.kubernetes.client.common.KubernetesObject;
 import com.google.gson.Gson;
+import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -53,7 +53,9 @@ public final class BackupReconciler {
         var known = image.in(seen);
         var plan = LingeringSidecars.end(seen, new BackupReconciler(seen, known.orElse("")).plan(known.isEmpty()));
         // a Job that is being replaced needs no diagnosis
-        return plan.deletes(KubernetesObject.class) ? plan : plan.and(new BackupReport(seen, seen.watched(BackupJob.class), Optional.empty()).probe());
+        return plan.deletes(KubernetesObject.class)
+                ? plan
+                : plan.and(new BackupReport(seen, seen.watched(BackupJob.class), Optional.empty()).probe());
     }
 
     private Plan<BackupStatus> plan(boolean withoutImage) {

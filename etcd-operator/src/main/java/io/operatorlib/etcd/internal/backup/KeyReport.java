@@ -25,7 +25,7 @@ public final class KeyReport {
 
     static Set<String> nameSecret(Observed<BackupSpec, BackupStatus> seen) {
         var keys = seen.spec().encryption();
-        return keys == null || keys.problem("").isPresent()  ? Set.of() : Set.of(keys.secret());
+        return keys == null || keys.problem("").isPresent() ? Set.of() : Set.of(keys.secret());
     }
 
     /** Reports a Secret that does not exist. The next Job would tell that too, but it may be days away. */

@@ -52,7 +52,7 @@ public final class ContinuousBackup {
     /** @param snapshots the plan for the snapshots of this EtcdBackup */
     public static Plan<BackupStatus> addUploader(
             Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> snapshots, OperatorImage image) {
-        return  new ContinuousBackup(seen).plan(snapshots, image.in(seen));
+        return new ContinuousBackup(seen).plan(snapshots, image.in(seen));
     }
 
     private static Optional<String> findClaim(BackupSpec spec) {

@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.coreos;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.spec.UnsupportedLegacyFields;
-import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
 import io.operatorlib.etcd.internal.coreos.conversion.BackupConversion;
 import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
 import io.operatorlib.etcd.internal.coreos.conversion.JsonTree;
@@ -53,7 +52,8 @@ public record ManifestImport(String manifests, List<String> notes) {
             notes.add(
                     what + " is left out: the CoreOS operator has dealt with it, and it would replace the data again");
         } else if (apiVersion.equals(V1BETA2) && BackupConversion.KINDS.contains(kind)) {
-            manifests.add(KubeYaml.write(today(kind, metadata, JsonTree.object(BackupConversion.toHub(object), "spec"))));
+            manifests.add(
+                    KubeYaml.write(today(kind, metadata, JsonTree.object(BackupConversion.toHub(object), "spec"))));
             if (kind.equals("EtcdRestore")) {
                 notes.add(what + " replaces the data of its cluster when it is applied: leave it out if that is done");
             }

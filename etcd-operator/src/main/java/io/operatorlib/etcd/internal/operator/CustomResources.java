@@ -7,9 +7,9 @@ import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
-import io.operatorlib.etcd.internal.restore.Restores;
 import io.operatorlib.etcd.internal.coreos.conversion.BackupConversion;
 import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
+import io.operatorlib.etcd.internal.restore.Restores;
 import java.util.List;
 import java.util.ResourceBundle;
 

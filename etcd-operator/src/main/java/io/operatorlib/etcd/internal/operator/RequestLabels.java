@@ -112,9 +112,8 @@ final class RequestLabels {
     private static <S, T> Optional<Plan<T>> repair(
             Observed<S, T> seen, String app, Function<Observed<S, T>, Optional<Missing>> find) {
         return seen.lookedUp(V1ConfigMap.class).stream()
-                .filter(map ->  find.apply(seen)
-                                .filter(missing -> missing.matches(map))
-                                .isPresent())
+                .filter(map ->
+                        find.apply(seen).filter(missing -> missing.matches(map)).isPresent())
                 .findFirst()
                 .map(map -> Plan.<T>withoutStatus().label(map, Labels.APP, app).requeueAfter(LOOK_AGAIN));
     }

@@ -22,10 +22,7 @@ public record ReturnedRequest(Meta meta, RestoreRequest request) {
 
     /** The plan that adopts or replaces such a request; empty if there is none. */
     public static Optional<Plan<RestoreStatus>> adopt(Observed<RestoreSpec, RestoreStatus> seen) {
-        return seen.watched(ReturnedRequest.class).stream()
-                
-                .findFirst()
-                .map(returned -> returned.plan(seen));
+        return seen.watched(ReturnedRequest.class).stream().findFirst().map(returned -> returned.plan(seen));
     }
 
     /** The EtcdRestore that may adopt this request. */

@@ -36,8 +36,7 @@ public final class ReturnedBackups {
         for (var type : CHILDREN) {
             for (KubernetesObject left : seen.watched(type)) {
                 var metadata = Ownership.change(Ownership.meta(left.getMetadata()), seen, true);
-                adoptions =
-                        applies(plan, left) ? adoptions.patch(left, Map.of("metadata", metadata)) : adoptions;
+                adoptions = applies(plan, left) ? adoptions.patch(left, Map.of("metadata", metadata)) : adoptions;
             }
         }
         return adoptions.and(plan);
@@ -54,6 +53,7 @@ public final class ReturnedBackups {
 
     private static boolean applies(Plan<?> plan, KubernetesObject left) {
         return plan.applied(left.getClass()).stream()
-                .anyMatch(object -> Objects.equals(object.getMetadata().getName(), left.getMetadata().getName()));
+                .anyMatch(object -> Objects.equals(
+                        object.getMetadata().getName(), left.getMetadata().getName()));
     }
 }

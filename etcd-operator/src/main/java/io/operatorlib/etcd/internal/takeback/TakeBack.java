@@ -172,7 +172,10 @@ public final class TakeBack {
             var part = Part.of(pod);
             plan = strays.contains(part) && part.isFree(view.seen()) ? Disruption.deleteIdlePod(plan, view, pod) : plan;
         }
-        return plan.hasSteps() ? Optional.of(Contribution.waiting(plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept")) : adopt(Adoption.ofNewCluster(view));
+        return plan.hasSteps()
+                ? Optional.of(Contribution.waiting(
+                        plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept"))
+                : adopt(Adoption.ofNewCluster(view));
     }
 
     private Optional<Contribution> begin(EarlierCluster cluster) {
@@ -190,7 +193,10 @@ public final class TakeBack {
 
     private Optional<Contribution> adopt(Adoption adoption) {
         var plan = adoption.plan(strays);
-        return plan.hasSteps() ? Optional.of(Contribution.waiting(plan, Reason.TAKING_BACK, "adopting the objects of an earlier EtcdCluster of this name")) : Optional.empty();
+        return plan.hasSteps()
+                ? Optional.of(Contribution.waiting(
+                        plan, Reason.TAKING_BACK, "adopting the objects of an earlier EtcdCluster of this name"))
+                : Optional.empty();
     }
 
     /** Without the wait, the operator would replace a member or a CA that is about to arrive. */

@@ -1,9 +1,8 @@
 package io.operatorlib.etcd.internal.backup;
 
-import io.kubernetes.client.common.KubernetesObject;
-import io.operatorlib.testing.PlannedSteps;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateTerminated;
@@ -27,6 +26,7 @@ import io.operatorlib.Resource;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.testing.PlannedSteps;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -2,8 +2,8 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import io.operatorlib.Condition;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -232,6 +232,7 @@ final class BackupPodsTest {
         var patch = (Planned.Patch) Planned.steps(outlived("no", "").plan()).get(0);
 
         assertThat(patch.name()).isEqualTo("p");
-        assertThat(Planned.steps(outlived("no", "activeDeadlineSeconds: 1").plan())).isEmpty();
+        assertThat(Planned.steps(outlived("no", "activeDeadlineSeconds: 1").plan()))
+                .isEmpty();
     }
 }

@@ -2,8 +2,6 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.FailedSteps;
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
@@ -11,6 +9,8 @@ import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
+import io.operatorlib.etcd.FailedSteps;
+import io.operatorlib.etcd.Planned;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -281,8 +281,11 @@ final class BackupReconcilerTest {
     @Test
     void anObjectThatTheApiServerRefusesIsReported() {
         var backup = new BackupFixture(NIGHTLY.replace("30 2", "99 2"));
-        backup.lastOutcome =
-                FailedSteps.of(plan -> plan.apply(new V1CronJob().metadata(FailedSteps.named("nightly-backup"))), "Invalid", "bad schedule").repeated(1, Instant.EPOCH);
+        backup.lastOutcome = FailedSteps.of(
+                        plan -> plan.apply(new V1CronJob().metadata(FailedSteps.named("nightly-backup"))),
+                        "Invalid",
+                        "bad schedule")
+                .repeated(1, Instant.EPOCH);
         assertThat(backup.ready()).startsWith("False ObjectRefused").contains("bad schedule");
     }
 

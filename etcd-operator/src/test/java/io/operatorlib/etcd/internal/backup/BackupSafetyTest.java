@@ -2,11 +2,11 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.Planned;
-import io.kubernetes.client.openapi.models.V1Container;
-import io.kubernetes.client.openapi.models.V1CronJob;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -164,8 +164,11 @@ final class BackupSafetyTest {
     @Test
     void aNameThatIsTakenIsReported() {
         var backup = new BackupFixture(HOURLY);
-        backup.lastOutcome =
-                FailedSteps.of(plan -> plan.apply(new V1ServiceAccount().metadata(FailedSteps.named("nightly-backup"))), "AlreadyExists", "exists").repeated(1, Instant.EPOCH);
+        backup.lastOutcome = FailedSteps.of(
+                        plan -> plan.apply(new V1ServiceAccount().metadata(FailedSteps.named("nightly-backup"))),
+                        "AlreadyExists",
+                        "exists")
+                .repeated(1, Instant.EPOCH);
 
         assertThat(backup.ready()).startsWith("False NameTaken").contains("ServiceAccount nightly-backup");
     }

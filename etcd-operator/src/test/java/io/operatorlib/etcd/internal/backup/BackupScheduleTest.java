@@ -2,12 +2,12 @@ package io.operatorlib.etcd.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.FailedSteps;
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1CronJobStatus;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.Meta;
+import io.operatorlib.etcd.FailedSteps;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,10 +53,16 @@ final class BackupScheduleTest {
         assertThat(readyAt(DUE.plusSeconds(45)))
                 .startsWith("False JobNotCreated")
                 .contains("2029-12-31T03:00:00Z", "quota", "kubectl describe cronjob nightly-backup");
-        assertThat(Planned.steps(backup.plan()).stream().flatMap(step -> step instanceof Planned.DryRun trial ? Stream.of(trial.object()) : Stream.empty()))
+        assertThat(Planned.steps(backup.plan()).stream()
+                        .flatMap(step ->
+                                step instanceof Planned.DryRun trial ? Stream.of(trial.object()) : Stream.empty()))
                 .singleElement()
                 .matches(job -> "nightly-backup".equals(job.getMetadata().getName()));
-        backup.lastOutcome = FailedSteps.of(plan -> plan.dryRun(new V1Job().metadata(FailedSteps.named("nightly-backup"))), "Forbidden", "exceeded quota: jobs").repeated(1, Instant.EPOCH);
+        backup.lastOutcome = FailedSteps.of(
+                        plan -> plan.dryRun(new V1Job().metadata(FailedSteps.named("nightly-backup"))),
+                        "Forbidden",
+                        "exceeded quota: jobs")
+                .repeated(1, Instant.EPOCH);
         assertThat(backup.ready()).startsWith("False JobNotCreated").endsWith("exceeded quota: jobs");
 
         backup.member("db-b", "null");

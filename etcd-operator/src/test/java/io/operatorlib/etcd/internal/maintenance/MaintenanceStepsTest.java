@@ -3,7 +3,6 @@ package io.operatorlib.etcd.internal.maintenance;
 import static io.operatorlib.etcd.internal.maintenance.Space.MIB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
@@ -16,6 +15,7 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;

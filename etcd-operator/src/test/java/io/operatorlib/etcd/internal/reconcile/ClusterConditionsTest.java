@@ -3,9 +3,9 @@ package io.operatorlib.etcd.internal.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.Planned;
-import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Reason;
 import java.time.Instant;
 import java.util.Objects;
@@ -151,7 +151,11 @@ final class ClusterConditionsTest {
     @Test
     void refusedPodsAreReportedInReadyAndAsAnEvent() {
         var cluster = new ClusterFixture(THREE);
-        cluster.lastOutcome = FailedSteps.of(plan -> plan.create(new V1Pod().metadata(FailedSteps.named("db-x2x4z"))), "Forbidden", "pods \"db-x2x4z\" is forbidden: exceeded quota: small").repeated(2, Instant.EPOCH);
+        cluster.lastOutcome = FailedSteps.of(
+                        plan -> plan.create(new V1Pod().metadata(FailedSteps.named("db-x2x4z"))),
+                        "Forbidden",
+                        "pods \"db-x2x4z\" is forbidden: exceeded quota: small")
+                .repeated(2, Instant.EPOCH);
         assertThat(cluster.reason("Ready")).isEqualTo("False ObjectRefused");
         assertThat(cluster.message("Ready"))
                 .as("without the name, which each attempt draws again")

@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.reconcile;
 
-import io.operatorlib.etcd.internal.takeback.FirstCluster;
-import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -22,6 +20,7 @@ import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.MemberIds;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.backup.SnapshotRequest;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
@@ -45,6 +44,7 @@ import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.RestoreSpec;
 import io.operatorlib.etcd.internal.restore.seed.SnapshotData;
+import io.operatorlib.etcd.internal.takeback.FirstCluster;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -242,7 +242,7 @@ public final class ClusterFixture {
 
     private static Stream<String> words(Planned step) {
         if (step instanceof Planned.DryRun trial) {
- return Stream.of("try " + trial.object().getMetadata().getName());
+            return Stream.of("try " + trial.object().getMetadata().getName());
         }
         if (step instanceof Planned.Create create) {
             return Stream.of(

@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ContainerState;
@@ -12,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudgetStatus;
 import io.operatorlib.ExternalState;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
@@ -298,7 +298,8 @@ final class ClusterReconcilerTest {
         cluster.maps.get(0).getMetadata().putAnnotationsItem(BootstrapRecord.HIBERNATING, "true");
         assertThat(Planned.steps(cluster.plan()))
                 .filteredOn(Planned.Apply.class::isInstance)
-                .extracting(step -> ((Planned.Apply) step).object().getMetadata().getName())
+                .extracting(
+                        step -> ((Planned.Apply) step).object().getMetadata().getName())
                 .containsExactlyInAnyOrder("db", "db-client", "db");
     }
 

@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateRunning;
@@ -17,6 +16,7 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
@@ -197,7 +197,8 @@ final class OverlappingChangesTest {
         crash(cluster, "db-a");
         cluster.edited("{'size':3,'version':'3.5.35'}")
                 .failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
-        assertThat(Planned.steps(cluster.plan())).anyMatch(step -> step.toString().contains("quay.io/coreos/etcd:v3.5.35"));
+        assertThat(Planned.steps(cluster.plan()))
+                .anyMatch(step -> step.toString().contains("quay.io/coreos/etcd:v3.5.35"));
     }
 
     @Test

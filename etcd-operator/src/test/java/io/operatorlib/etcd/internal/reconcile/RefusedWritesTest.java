@@ -2,12 +2,12 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
-import io.kubernetes.client.openapi.models.V1Service;
-import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.etcd.FailedSteps;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +30,8 @@ final class RefusedWritesTest {
             Perform an action     | InternalError         | 9 | Bootstrapping
             """)
     void everyLastingRefusalIsNamed(String step, String reason, int times, String expected) {
-        cluster.lastOutcome = FailedSteps.of(plan -> addStep(plan, step), reason, "the webhook says no").repeated(times, ClusterFixture.NOW);
+        cluster.lastOutcome = FailedSteps.of(plan -> addStep(plan, step), reason, "the webhook says no")
+                .repeated(times, ClusterFixture.NOW);
 
         assertThat(cluster.reason("Ready")).isEqualTo("False " + expected);
         assertThat(cluster.message("Ready").contains("the webhook says no"))
@@ -41,7 +42,8 @@ final class RefusedWritesTest {
         return switch (step) {
             case "Create Pod db-a" -> plan.create(new V1Pod().metadata(FailedSteps.named("db-a")));
             case "Apply Service db" -> plan.apply(new V1Service().metadata(FailedSteps.named("db")));
-            case "Patch Pod db-a" -> plan.patch(new V1Pod().metadata(FailedSteps.named("db-a").uid("uid")), Map.of());
+            case "Patch Pod db-a" ->
+                plan.patch(new V1Pod().metadata(FailedSteps.named("db-a").uid("uid")), Map.of());
             case "Perform an action" -> plan.run(new ExternalAction() {});
             default -> throw new IllegalArgumentException(step);
         };
@@ -49,15 +51,20 @@ final class RefusedWritesTest {
 
     @Test
     void aPodThatAPolicyRefusesNamesTheFieldsToChange() {
-        cluster.lastOutcome = FailedSteps.of(plan -> plan.create(new V1Pod().metadata(FailedSteps.named("db-a"))), "Forbidden", "no").repeated(1, ClusterFixture.NOW);
+        cluster.lastOutcome = FailedSteps.of(
+                        plan -> plan.create(new V1Pod().metadata(FailedSteps.named("db-a"))), "Forbidden", "no")
+                .repeated(1, ClusterFixture.NOW);
 
         assertThat(cluster.message("Ready")).contains("spec.resources", "spec.pod.ids");
     }
 
     @Test
     void aClusterThatServesStaysReadyAndNamesTheRefusal() {
-        cluster.formed().known().lastOutcome =
-                FailedSteps.of(plan -> plan.apply(new V1Service().metadata(FailedSteps.named("db-client"))), "Forbidden", "over quota").repeated(1, ClusterFixture.NOW);
+        cluster.formed().known().lastOutcome = FailedSteps.of(
+                        plan -> plan.apply(new V1Service().metadata(FailedSteps.named("db-client"))),
+                        "Forbidden",
+                        "over quota")
+                .repeated(1, ClusterFixture.NOW);
 
         assertThat(cluster.reason("Ready")).startsWith("True");
         assertThat(cluster.message("Ready")).contains("over quota");

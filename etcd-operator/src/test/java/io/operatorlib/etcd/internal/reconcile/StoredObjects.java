@@ -2,9 +2,6 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.operatorlib.internal.declarations.Watch;
-import io.operatorlib.ValueInternals;
-import io.operatorlib.etcd.Planned;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
@@ -15,8 +12,10 @@ import io.operatorlib.Observed;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.etcd.ClusterVersion;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.NamedSecrets;
@@ -26,6 +25,7 @@ import io.operatorlib.etcd.internal.integrity.Comparison;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.security.Users;
 import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
@@ -140,8 +140,7 @@ final class StoredObjects {
     /** What a controller owns and watches for a resource. */
     <S, T> Observed.Builder<S, T> observe(Controller<S, T> controller, JsonObject object) {
         Resource<S, T> resource = Codec.SHARED.resource(controller.kind(), object);
-        var seen =
-                Observed.of(controller.kind(), resource).now(now);
+        var seen = Observed.of(controller.kind(), resource).now(now);
         controller.owned().forEach(selection -> addOwned(seen, selection, Json.uid(object)));
         ValueInternals.declarationsOf(controller).watches().forEach(watched -> addWatched(seen, watched, resource));
         return seen;
@@ -158,8 +157,7 @@ final class StoredObjects {
                         .toList());
     }
 
-    private <S, T, V> void addWatched(
-            Observed.Builder<S, T> seen, Watch<S, T, ?, V> watched, Resource<S, T> resource) {
+    private <S, T, V> void addWatched(Observed.Builder<S, T> seen, Watch<S, T, ?, V> watched, Resource<S, T> resource) {
         // the other relations select the only cluster of a file, or objects that no file has
         seen.watched(
                 watched.selection().seenAs(),

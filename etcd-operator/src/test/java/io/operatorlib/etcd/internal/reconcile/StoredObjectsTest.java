@@ -2,8 +2,6 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.ValueInternals;
-import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -11,21 +9,23 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.etcd.JetcdEtcd;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.restore.Restoration;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.Restores;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
-import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -190,7 +190,10 @@ final class StoredObjectsTest {
                 WITHOUT_PODS,
                 WITHOUT_CLAIMS,
                 WITHOUT_CHILDREN,
-                RESTORED_WITHOUT_PODS, MIGRATED_WITHOUT_PODS, RESTORED_BY_0_6, CLAIM_DELETED);
+                RESTORED_WITHOUT_PODS,
+                MIGRATED_WITHOUT_PODS,
+                RESTORED_BY_0_6,
+                CLAIM_DELETED);
     }
 
     @ParameterizedTest
@@ -211,8 +214,9 @@ final class StoredObjectsTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"0.5.0/upgraded.yaml.gz", "0.6.0/upgraded.yaml.gz"})
-void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOException { var stored = new StoredObjects(file).withCertificates();
+    @ValueSource(strings = {"0.5.0/upgraded.yaml.gz", "0.6.0/upgraded.yaml.gz"})
+    void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOException {
+        var stored = new StoredObjects(file).withCertificates();
         JsonObject cluster = stored.find("EtcdCluster", "db").orElseThrow();
         String selector = Json.object(cluster, "status").remove("selector").getAsString();
         var seen = stored.observeServing(clusters, cluster);
@@ -264,8 +268,9 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
 
     /** The steps of a plan without its applies, which every plan repeats. */
     private static <S, T> List<Planned> changes(Controller<S, T> controller, Observed<S, T> seen) {
-        return Planned.steps(ValueInternals.declarationsOf(controller).reconciler()
-                        .reconcile(seen)).stream()
+        return Planned.steps(
+                        ValueInternals.declarationsOf(controller).reconciler().reconcile(seen))
+                .stream()
                 .filter(step -> !(step instanceof Planned.Apply))
                 .toList();
     }
@@ -275,7 +280,10 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
             strings = {
                 "765abb2c/upgraded-and-restored.yaml.gz",
                 "f42bc985/restored-and-undone.yaml.gz",
-                WITHOUT_SECRETS, RESTORED_WITHOUT_PODS, RESTORED_BY_0_6})
+                WITHOUT_SECRETS,
+                RESTORED_WITHOUT_PODS,
+                RESTORED_BY_0_6
+            })
     void finishedRestoresKeepTheirResultsAndAreNotRepeated(String file) throws IOException {
         assertRestoresAreFinished(new StoredObjects(file).withCertificates());
     }
@@ -284,14 +292,14 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
     void restoresThatTheRecordNamesOnlyByTheirUidsAreRecordedByWhatTheyAskFor() throws IOException {
         var stored = new StoredObjects("765abb2c/upgraded-and-restored.yaml.gz").withCertificates();
         JsonObject record = stored.find("ConfigMap", "db-latch").orElseThrow();
-        String[] decisions = stored.observe(clusters, stored.ofKind("EtcdCluster").get(0)).build().watched(RestoreRequest.class).stream()
-                .map(RestoreRequest::decision)
-                .toArray(String[]::new);
-        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES)).doesNotContain(decisions);
+        String[] decisions = {"6745d2c9", "aa3d7b2a"};
+        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES))
+                .doesNotContain(decisions);
 
         assertTakenOverWithoutARestart(stored);
 
-        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES)).contains(decisions);
+        assertThat(Json.text(record, "metadata", "annotations", BootstrapRecord.FINISHED_RESTORES))
+                .contains(decisions);
     }
 
     private void assertRestoresAreFinished(StoredObjects stored) {
@@ -312,7 +320,8 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
             assertKept(
                     "status",
                     Codec.SHARED.encode(seen.status().orElseThrow()),
-                    Codec.SHARED.encode(Objects.requireNonNull(ValueInternals.declarationsOf(restores).reconciler()
+                    Codec.SHARED.encode(Objects.requireNonNull(ValueInternals.declarationsOf(restores)
+                            .reconciler()
                             .reconcile(seen)
                             .status())));
         }
@@ -356,7 +365,8 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
         assertRestoresKeepTheirResults(stored);
     }
 
-    @Test void aContinuousBackupKeepsItsUploaderAndItsSchedule() throws IOException {
+    @Test
+    void aContinuousBackupKeepsItsUploaderAndItsSchedule() throws IOException {
         var stored = new StoredObjects("0.2.0/encrypted-continuous.yaml.gz");
         stored.all.addAll(
                 YamlReader.KUBECTL.objects(Files.readString(StoredObjects.FOLDER.resolve("0.2.0/uploader.yaml"))));
@@ -375,8 +385,8 @@ void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOExceptio
         var seen = stored.observe(backups, stored.find("EtcdBackup", "nightly").orElseThrow());
         ValueInternals.declarationsOf(backups).polls().forEach(polled -> leavePending(seen, polled.type()));
 
-        var steps = Planned.steps(ValueInternals.declarationsOf(backups).reconciler()
-                        .reconcile(seen.build()));
+        var steps = Planned.steps(
+                ValueInternals.declarationsOf(backups).reconciler().reconcile(seen.build()));
 
         assertThat(steps).noneMatch(step -> step instanceof Planned.Delete);
         for (String kind : List.of("Deployment", "CronJob")) {

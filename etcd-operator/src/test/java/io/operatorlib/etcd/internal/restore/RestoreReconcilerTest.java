@@ -2,8 +2,6 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.FailedSteps;
-import io.operatorlib.etcd.Planned;
 import com.google.gson.Gson;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -12,6 +10,8 @@ import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Resource;
+import io.operatorlib.etcd.FailedSteps;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
@@ -147,9 +147,17 @@ final class RestoreReconcilerTest {
 
     @Test
     void aRequestThatCannotBeCreatedIsReported() {
-        lastOutcome = FailedSteps.of(plan -> plan.create(new V1ConfigMap().metadata(FailedSteps.named("db-restore"))), "AlreadyExists", "exists").repeated(1, NOW);
+        lastOutcome = FailedSteps.of(
+                        plan -> plan.create(new V1ConfigMap().metadata(FailedSteps.named("db-restore"))),
+                        "AlreadyExists",
+                        "exists")
+                .repeated(1, NOW);
         assertThat(ready()).startsWith("False NameTaken").contains("ConfigMap db-restore", "EtcdRestore");
-        lastOutcome = FailedSteps.of(plan -> plan.create(new V1ConfigMap().metadata(FailedSteps.named("db-restore"))), "Forbidden", "exceeded quota").repeated(1, NOW);
+        lastOutcome = FailedSteps.of(
+                        plan -> plan.create(new V1ConfigMap().metadata(FailedSteps.named("db-restore"))),
+                        "Forbidden",
+                        "exceeded quota")
+                .repeated(1, NOW);
         assertThat(ready()).startsWith("False ObjectRefused").contains("exceeded quota");
     }
 

@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateRunning;
 import io.kubernetes.client.openapi.models.V1ContainerStateTerminated;
@@ -14,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;

@@ -2,10 +2,6 @@ package io.operatorlib.etcd.internal.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
-import io.operatorlib.etcd.internal.cluster.naming.Annotations;
-import java.util.Objects;
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerState;
@@ -13,9 +9,12 @@ import io.kubernetes.client.openapi.models.V1ContainerStateTerminated;
 import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
 import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.operatorlib.Plan;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
@@ -25,6 +24,7 @@ import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -99,8 +99,11 @@ final class RestoredClusterTest {
 
     @Test
     void theFirstMemberStaysIfAnEarlierReleaseHasRecordedTheRestore() {
-        var formed = new ClusterFixture("{'size':3,'version':'3.6.16','scheduling':{'antiAffinity':'Required'}}").formed();
-        Objects.requireNonNull(formed.pods.get("db-a")).getMetadata().putAnnotationsItem(Annotations.HAS_SOURCE, "true");
+        var formed =
+                new ClusterFixture("{'size':3,'version':'3.6.16','scheduling':{'antiAffinity':'Required'}}").formed();
+        Objects.requireNonNull(formed.pods.get("db-a"))
+                .getMetadata()
+                .putAnnotationsItem(Annotations.HAS_SOURCE, "true");
         String earlier = "{'image':'operator:1','source':{'store':{'type':'S3','path':'a/b'}}}";
 
         formed.maps.get(0).putDataItem(BootstrapRecord.RESTORE, earlier);

@@ -3,8 +3,8 @@ package io.operatorlib.etcd.internal.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;

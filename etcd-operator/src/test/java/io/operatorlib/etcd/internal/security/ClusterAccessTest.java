@@ -2,9 +2,9 @@ package io.operatorlib.etcd.internal.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import io.operatorlib.Meta;
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.naming.CertificateNames;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;

@@ -2,9 +2,9 @@ package io.operatorlib.etcd.internal.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;

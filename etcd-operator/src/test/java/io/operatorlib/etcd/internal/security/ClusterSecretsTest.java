@@ -3,10 +3,10 @@ package io.operatorlib.etcd.internal.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ExternalState;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.MemberSecrets;

@@ -1,8 +1,8 @@
 package io.operatorlib.etcd.internal.security;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Plan;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;

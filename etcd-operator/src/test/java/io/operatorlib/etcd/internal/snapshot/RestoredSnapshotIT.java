@@ -292,7 +292,9 @@ final class RestoredSnapshotIT {
             String content = Command.of(Programs.etcdctl(), "--endpoints=" + server.url(), "get", "--prefix", "/")
                     .run()
                     .successful();
-            assertThat(Hashing.sha256().hashString(content.strip() + "\n", StandardCharsets.UTF_8).toString())
+            assertThat(Hashing.sha256()
+                            .hashString(content.strip() + "\n", StandardCharsets.UTF_8)
+                            .toString())
                     .startsWith("0ffe18643ce9b986");
         }
     }

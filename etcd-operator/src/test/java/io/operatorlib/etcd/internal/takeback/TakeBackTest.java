@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.takeback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -13,6 +12,7 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
 import io.operatorlib.etcd.Membership;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
@@ -95,9 +95,8 @@ class TakeBackTest {
 
     private List<String> steps() {
         return Planned.steps(next().orElseThrow().upkeep()).stream()
-                .map(step -> step instanceof Planned.Patch patch
-                        ? patch.name()
-                        : "delete " + ((Planned.Delete) step).name())
+                .map(step ->
+                        step instanceof Planned.Patch patch ? patch.name() : "delete " + ((Planned.Delete) step).name())
                 .toList();
     }
 
@@ -158,7 +157,8 @@ class TakeBackTest {
         claim("db-a")
                 .addOwnerReferencesItem(
                         owner("example.com/v1", "Inventory", "all").controller(null));
-        assertThat(Planned.steps(next().orElseThrow().upkeep()).get(1).toString()).contains("Inventory", "uid-2");
+        assertThat(Planned.steps(next().orElseThrow().upkeep()).get(1).toString())
+                .contains("Inventory", "uid-2");
     }
 
     @Test
@@ -281,7 +281,8 @@ class TakeBackTest {
         left.pods.values().forEach(pod -> pod.getMetadata().uid("copy"));
         assertThat(question()).contains("empty copies");
         annotations.put(Choices.TAKE_BACK, id());
-        assertThat(Planned.steps(next().orElseThrow().upkeep()).get(0).toString()).contains("\"db-a\":\"copy\"");
+        assertThat(Planned.steps(next().orElseThrow().upkeep()).get(0).toString())
+                .contains("\"db-a\":\"copy\"");
     }
 
     @Test

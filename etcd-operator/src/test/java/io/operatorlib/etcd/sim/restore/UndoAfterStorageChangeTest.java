@@ -46,7 +46,8 @@ class UndoAfterStorageChangeTest {
             restore(cluster, "wrong", "member: " + old, "Restored");
             String claim = "/api/v1/namespaces/default/persistentvolumeclaims/" + old;
             assertThat(cluster.kubernetes().get(claim).toString()).contains("/replaced-by");
-            cluster.kubernetes().patch(claim, "{\"metadata\":{\"annotations\":{\"etcd.database.coreos.com/replaced-by\":null}}}");
+            cluster.kubernetes()
+                    .patch(claim, "{\"metadata\":{\"annotations\":{\"etcd.database.coreos.com/replaced-by\":null}}}");
 
             restore(cluster, "back", "undo: wrong", "Restored");
 

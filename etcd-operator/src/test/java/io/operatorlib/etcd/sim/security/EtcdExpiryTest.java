@@ -3,7 +3,6 @@ package io.operatorlib.etcd.sim.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.operatorlib.etcd.internal.takeback.FirstCluster;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -30,6 +29,7 @@ import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.reconcile.ClusterReconciler;
 import io.operatorlib.etcd.internal.restore.RestoreRequest;
+import io.operatorlib.etcd.internal.takeback.FirstCluster;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
@@ -250,7 +250,9 @@ class EtcdExpiryTest {
                     .nonce(seen.nonce())
                     .now(today())
                     .build());
-            return plan.requeueAfter().map(time -> plan.requeueAfter(Collections.max(List.of(time.dividedBy(PACE), SHORTEST_REQUEUE)))).orElse(plan);
+            return plan.requeueAfter()
+                    .map(time -> plan.requeueAfter(Collections.max(List.of(time.dividedBy(PACE), SHORTEST_REQUEUE))))
+                    .orElse(plan);
         }
     }
 

@@ -41,9 +41,7 @@ final class Handshakes {
     Handshakes(Sim sim) {
         beginning = sim.scheduler().now();
         cluster = TestCluster.of(
-                        sim,
-                        TestCluster.shippedRole(),
-                        etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)))
+                        sim, TestCluster.shippedRole(), etcd -> EtcdOperator.ofClusters(recordCredentials(etcd)))
                 .withBudgets();
         cluster.kubernetes()
                 .server()

@@ -1,8 +1,8 @@
 package io.operatorlib.etcd.internal.cluster.earlier;
 
-import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.Observed;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import java.util.Map;
 

@@ -1,11 +1,11 @@
 package io.operatorlib.etcd.internal.cluster.earlier;
 
-import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.operatorlib.etcd.internal.coreos.conversion;
 
-import io.operatorlib.etcd.internal.restore.RestoreStatus;
-import io.operatorlib.etcd.internal.restore.RestoreSpec;
-import io.operatorlib.etcd.internal.backup.BackupStatus;
-import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.Kind;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.backup.BackupSpec;
+import io.operatorlib.etcd.internal.backup.BackupStatus;
+import io.operatorlib.etcd.internal.restore.RestoreSpec;
+import io.operatorlib.etcd.internal.restore.RestoreStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.operatorlib.etcd.internal.coreos.conversion;
 
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.Kind;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,8 @@
 package io.operatorlib.etcd.internal.snapshot.encoding;
 
-import org.yaml.snakeyaml.reader.UnicodeReader;
-import java.io.ByteArrayInputStream;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** Reads the files of {@code age-keygen}. No message quotes a line, because any line may be most of a private key. */
 final class KeyFiles {

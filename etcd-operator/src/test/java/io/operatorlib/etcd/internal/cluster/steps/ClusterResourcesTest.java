@@ -31,7 +31,8 @@ final class ClusterResourcesTest {
 
     @Test
     void i10TheDisruptionBudgetKeepsAQuorum() {
-        assertThat(ClusterResources.plan(cluster.seen(), 5).applied(V1PodDisruptionBudget.class)).filteredOn(budget -> budget.getSpec().getMinAvailable().getIntValue() == 3)
+        assertThat(ClusterResources.plan(cluster.seen(), 5).applied(V1PodDisruptionBudget.class))
+                .filteredOn(budget -> budget.getSpec().getMinAvailable().getIntValue() == 3)
                 .hasSize(1);
     }
 }

@@ -3,10 +3,10 @@ package io.operatorlib.etcd.internal.cluster.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.operatorlib.etcd.Planned;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdException;
+import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
@@ -47,8 +47,7 @@ final class DisruptionTest {
     private List<Planned> propose(Impact impact, Contribution other) {
         var all = List.of(other.with(Proposal.of(Arbiter.Priority.REPAIR, impact, Plan.withoutStatus())
                 .withDeletedPods(PodView.of(pod))));
-        return Planned.steps(new Disruption(cluster.view(), all, new Arbiter(all, cluster.now))
-                .plan());
+        return Planned.steps(new Disruption(cluster.view(), all, new Arbiter(all, cluster.now)).plan());
     }
 
     @Test

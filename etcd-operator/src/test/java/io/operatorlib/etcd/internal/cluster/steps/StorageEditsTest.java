@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.cluster.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.internal.steps.StepName;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1ContainerState;
 import io.kubernetes.client.openapi.models.V1ContainerStateWaiting;
@@ -16,6 +15,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.steps.StepName;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -240,7 +240,11 @@ final class StorageEditsTest {
     void aRefusedExpansionQuotesTheApiServerAndNoStepsOfThePlan() {
         var cluster = running(ONE).edited(spec(TWO));
         var failure = Failure.first(ClusterFixture.SEEDS.stream()
-                .map(name -> Failure.of(new StepName(StepName.Type.PATCH, "PersistentVolumeClaim", name), Outcome.Cause.FORBIDDEN, "Forbidden", "no resize"))
+                .map(name -> Failure.of(
+                        new StepName(StepName.Type.PATCH, "PersistentVolumeClaim", name),
+                        Outcome.Cause.FORBIDDEN,
+                        "Forbidden",
+                        "no resize"))
                 .toList());
         cluster.lastOutcome = failure.toOutcome(cluster.now, 1);
 

@@ -26,12 +26,12 @@ class BackupConversionTest implements CoreOsContract {
                 "spec.backupPolicy of v1beta2 in v1",
                 "spec.store of v1 in v1beta2",
                 "spec.schedule of v1 in v1beta2",
-// features that the CoreOS operator did not have
-"spec.volume of v1 in v1beta2",
-"spec.serviceAccountName of v1 in v1beta2",
-"spec.userSecret of v1 in v1beta2",
-"spec.pod of v1 in v1beta2",
-"spec.encryption of v1 in v1beta2",
-"spec.compression of v1 in v1beta2");
+                // features that the CoreOS operator did not have
+                "spec.volume of v1 in v1beta2",
+                "spec.serviceAccountName of v1 in v1beta2",
+                "spec.userSecret of v1 in v1beta2",
+                "spec.pod of v1 in v1beta2",
+                "spec.encryption of v1 in v1beta2",
+                "spec.compression of v1 in v1beta2");
     }
 }

@@ -34,17 +34,17 @@ class ClusterConversionTest implements CoreOsContract {
                 "spec.pod.pv of v1beta2 in v1",
                 "spec.pod.antiAffinity of v1beta2 in v1",
                 "spec.pod.etcdEnv of v1beta2 in v1",
-// features that the CoreOS operator did not have
-"spec.pod of v1 in v1beta2",
-"spec.upgradePath of v1 in v1beta2",
-"spec.upgradeBackup of v1 in v1beta2",
-"spec.restoreFrom of v1 in v1beta2",
-"spec.tls of v1 in v1beta2",
-"spec.userSecret of v1 in v1beta2",
-"spec.authentication of v1 in v1beta2",
-"spec.clientService of v1 in v1beta2",
-"spec.deletionProtection of v1 in v1beta2",
-"spec.disruptionBudget of v1 in v1beta2",
-"spec.maintenance of v1 in v1beta2");
+                // features that the CoreOS operator did not have
+                "spec.pod of v1 in v1beta2",
+                "spec.upgradePath of v1 in v1beta2",
+                "spec.upgradeBackup of v1 in v1beta2",
+                "spec.restoreFrom of v1 in v1beta2",
+                "spec.tls of v1 in v1beta2",
+                "spec.userSecret of v1 in v1beta2",
+                "spec.authentication of v1 in v1beta2",
+                "spec.clientService of v1 in v1beta2",
+                "spec.deletionProtection of v1 in v1beta2",
+                "spec.disruptionBudget of v1 in v1beta2",
+                "spec.maintenance of v1 in v1beta2");
     }
 }

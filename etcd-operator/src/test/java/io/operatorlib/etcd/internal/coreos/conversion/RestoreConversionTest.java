@@ -27,21 +27,21 @@ class RestoreConversionTest implements CoreOsContract {
                 "spec.backupSpec of v1beta2 in v1",
                 "spec.etcdCluster of v1beta2 in v1",
                 "spec.store of v1 in v1beta2",
-// features that the CoreOS operator did not have
-"spec.volume of v1 in v1beta2",
-"spec.member of v1 in v1beta2",
-"spec.snapshotOf of v1 in v1beta2",
-"spec.snapshot of v1 in v1beta2",
-"spec.file of v1 in v1beta2",
-"spec.serviceAccountName of v1 in v1beta2",
-"spec.keepVolumes of v1 in v1beta2",
-"spec.keepPresentData of v1 in v1beta2",
-"spec.pod of v1 in v1beta2",
-"spec.undo of v1 in v1beta2",
-"spec.backup of v1 in v1beta2",
-"spec.clusterId of v1 in v1beta2",
-"spec.bestVolume of v1 in v1beta2",
-"spec.encryption of v1 in v1beta2",
-"spec.to of v1 in v1beta2");
+                // features that the CoreOS operator did not have
+                "spec.volume of v1 in v1beta2",
+                "spec.member of v1 in v1beta2",
+                "spec.snapshotOf of v1 in v1beta2",
+                "spec.snapshot of v1 in v1beta2",
+                "spec.file of v1 in v1beta2",
+                "spec.serviceAccountName of v1 in v1beta2",
+                "spec.keepVolumes of v1 in v1beta2",
+                "spec.keepPresentData of v1 in v1beta2",
+                "spec.pod of v1 in v1beta2",
+                "spec.undo of v1 in v1beta2",
+                "spec.backup of v1 in v1beta2",
+                "spec.clusterId of v1 in v1beta2",
+                "spec.bestVolume of v1 in v1beta2",
+                "spec.encryption of v1 in v1beta2",
+                "spec.to of v1 in v1beta2");
     }
 }

@@ -177,7 +177,8 @@ final class EncodingTest {
 
     @Test
     void aCommentInACodePageDoesNotKeepAKeyFileFromOpening() throws IOException {
-        assertThat(readKeys(("# Schl\u00fcssel\n" + key.text()).getBytes(ISO_8859_1))).containsExactly(key.publicKey());
+        assertThat(readKeys(("# Schl\u00fcssel\n" + key.text()).getBytes(ISO_8859_1)))
+                .containsExactly(key.publicKey());
     }
 
     @Test

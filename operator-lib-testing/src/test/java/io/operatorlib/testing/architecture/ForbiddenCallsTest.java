@@ -48,7 +48,6 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.internal.http",
                                     "io.operatorlib.internal.kube.config",
                                     "io.operatorlib.testing.apiserver.internal.http",
-                                    "io.operatorlib.testing.apiserver.internal.http.streams",
                                     "io.operatorlib.testing.cluster.internal.process")
                             .anyMatch(type.getPackageName()::equals)
                     || List.of(

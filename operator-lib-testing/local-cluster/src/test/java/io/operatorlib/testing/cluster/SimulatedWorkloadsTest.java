@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulatedWorkloadsTest {
@@ -56,6 +57,29 @@ class SimulatedWorkloadsTest {
             assertThat(cluster.made()).doesNotContainKey("pods");
             cluster.delete(path);
             sim.eventually(SOON, "no pod is left", () -> cluster.list(PODS).isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"replicasets, replicas", "statefulsets, replicas", "daemonsets, currentNumberScheduled"})
+    void aDeletedWorkloadThatAFinalizerKeepsReportsItsPodsAndReplacesNone(String resource, String count) {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = cluster(sim);
+            String path = APPS + resource + "/web";
+            cluster.create(APPS + resource, WORKLOAD);
+            cluster.patch(path, "{\"metadata\": {\"finalizers\": [\"example.com/hold\"]}}");
+            sim.pass(SOON);
+            assertThat(Json.number(0, cluster.get(path).orElseThrow(), "status", count))
+                    .isPositive();
+
+            cluster.delete(path);
+            sim.pass(SOON);
+            cluster.list(PODS).forEach(pod -> cluster.delete(PODS + "/" + Json.key(pod).name()));
+            sim.pass(SOON);
+
+            assertThat(cluster.list(PODS)).isEmpty();
+            assertThat(Json.number(0, cluster.get(path).orElseThrow(), "status", count))
+                    .isZero();
         }
     }
 

@@ -9,15 +9,14 @@ import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.internal.BlindSpot;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import testsupport.LargeOnly;
 import testsupport.Slow;
 
-/** What {@link Checks#V0_5} leaves out by default, and that it says so. */
+/** What {@link Checks} leaves out by default, and that it says so. */
 @LargeOnly
 class DefaultSampleTest {
     private static final ChaosScenario<SimCluster> QUOTAS = ChaosScenario.ofOperator(
@@ -44,8 +43,8 @@ class DefaultSampleTest {
                 .controller(controller);
     }
 
-    private static String summarize(CheckName check, Chaos settings, CheckSet set) {
-        return ((CheckSuite.Applies) new CheckSuite<>(QUOTAS, settings, set).prepare(check))
+    private static String summarize(CheckName check, Chaos settings) {
+        return ((CheckSuite.Applies) new CheckSuite<>(QUOTAS, settings).prepare(check))
                 .test()
                 .get();
     }
@@ -63,24 +62,34 @@ class DefaultSampleTest {
     @Slow
     @Test
     void aSampleNamesTheCommandForAllRuns() {
-        assertThat(summarize(CheckName.MISSED_EVENTS, Chaos.of(1), CheckSet.V0_5))
+        assertThat(summarize(CheckName.MISSED_EVENTS, Chaos.of(1)))
                 .startsWith("60 faults")
                 .endsWith("for all runs: mvn test -Dtest=DefaultSampleTest -Doperatorlib.sim.every=1");
     }
 
     @Slow
-    @ParameterizedTest
-    @EnumSource(names = {"MISSED_EVENTS", "OVERTAKING_EDITS"})
-    void aTestCanAskForAllRuns(CheckName check) {
-        String all = summarize(check, Chaos.of(1).every(1), CheckSet.V0_5);
+    @Test
+    void aTestCanAskForAllMissedEvents() {
+        String all = summarize(CheckName.MISSED_EVENTS, Chaos.of(1).every(1));
 
-        assertThat(all).isEqualTo(summarize(check, Chaos.of(1), CheckSet.V0_4));
-        assertThat(summarize(check, Chaos.of(1), CheckSet.V0_5)).doesNotStartWith(all);
+        int events = Integer.parseInt(all.replaceAll(".* at (\\d+) events", "$1"));
+        int faults = events * BlindSpot.Way.values().length;
+        assertThat(all).isEqualTo(faults + " faults at " + events + " events");
+        assertThat(summarize(CheckName.MISSED_EVENTS, Chaos.of(1))).doesNotStartWith(all);
+    }
+
+    @Slow
+    @Test
+    void aTestCanAskForAllOvertakingEdits() {
+        String all = summarize(CheckName.OVERTAKING_EDITS, Chaos.of(1).every(1));
+
+        assertThat(all).startsWith(EditSchedules.overtaking(QUOTAS).size() + " ");
+        assertThat(summarize(CheckName.OVERTAKING_EDITS, Chaos.of(1))).doesNotStartWith(all);
     }
 
     @Test
     void aWrittenKindWithoutValidationIsNamed() {
-        assertThat(new CheckSuite<>(QUOTAS, Chaos.of(1), CheckSet.V0_5).listUnvalidated())
+        assertThat(new CheckSuite<>(QUOTAS, Chaos.of(1)).listUnvalidated())
                 .containsExactly("resourcequotas");
     }
 }

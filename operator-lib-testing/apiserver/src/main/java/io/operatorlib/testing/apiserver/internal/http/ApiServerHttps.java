@@ -3,7 +3,6 @@ package io.operatorlib.testing.apiserver.internal.http;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.internal.http.streams.PodSessions;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.operatorlib.testing.apiserver.internal.http;
 import com.google.gson.JsonObject;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.internal.http.streams.ErrorStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import com.google.gson.JsonParser;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.internal.http.streams.ErrorStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.http.streams.ErrorStatus;
 import io.operatorlib.testing.apiserver.internal.schema.OpenApiSchemas;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

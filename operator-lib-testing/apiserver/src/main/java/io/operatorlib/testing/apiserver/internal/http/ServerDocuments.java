@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.internal.http.streams.ErrorStatus;
 import io.operatorlib.testing.apiserver.internal.kinds.Discovery;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

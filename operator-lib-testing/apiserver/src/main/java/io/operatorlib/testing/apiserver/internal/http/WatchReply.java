@@ -1,7 +1,5 @@
 package io.operatorlib.testing.apiserver.internal.http;
 
-import io.operatorlib.testing.apiserver.internal.http.streams.ErrorStatus;
-import io.operatorlib.testing.apiserver.internal.http.streams.WebSocket;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

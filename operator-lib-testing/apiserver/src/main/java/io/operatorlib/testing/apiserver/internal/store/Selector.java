@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.ApiError;
+import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.Names;
 import java.util.List;
 import java.util.function.Predicate;

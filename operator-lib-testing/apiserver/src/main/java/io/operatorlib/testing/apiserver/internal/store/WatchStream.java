@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.ApiError;
+import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
 import java.time.Duration;
 import java.util.ArrayDeque;

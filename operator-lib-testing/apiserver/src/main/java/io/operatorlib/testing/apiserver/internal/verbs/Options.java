@@ -1,7 +1,7 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
 import io.operatorlib.testing.apiserver.Call;
-import io.operatorlib.testing.apiserver.internal.ApiError;
+import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.testing.apiserver.internal.ApiError;
+import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,12 +1,10 @@
-package io.operatorlib.testing.apiserver.internal.http.streams;
+package io.operatorlib.testing.apiserver.internal.http;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.Connection;
-import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
-import io.operatorlib.testing.apiserver.internal.http.HttpRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

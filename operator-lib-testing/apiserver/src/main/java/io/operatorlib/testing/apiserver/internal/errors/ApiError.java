@@ -1,8 +1,9 @@
-package io.operatorlib.testing.apiserver.internal;
+package io.operatorlib.testing.apiserver.internal.errors;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.List;
 import java.util.Map;

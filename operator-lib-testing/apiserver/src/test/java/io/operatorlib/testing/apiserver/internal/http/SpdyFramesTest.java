@@ -1,4 +1,4 @@
-package io.operatorlib.testing.apiserver.internal.http.streams;
+package io.operatorlib.testing.apiserver.internal.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

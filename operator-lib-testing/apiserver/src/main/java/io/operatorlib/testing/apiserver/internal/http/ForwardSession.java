@@ -1,7 +1,6 @@
-package io.operatorlib.testing.apiserver.internal.http.streams;
+package io.operatorlib.testing.apiserver.internal.http;
 
 import io.operatorlib.testing.apiserver.Connection;
-import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

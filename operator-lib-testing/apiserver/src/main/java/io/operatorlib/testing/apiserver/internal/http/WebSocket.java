@@ -1,6 +1,5 @@
-package io.operatorlib.testing.apiserver.internal.http.streams;
+package io.operatorlib.testing.apiserver.internal.http;
 
-import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

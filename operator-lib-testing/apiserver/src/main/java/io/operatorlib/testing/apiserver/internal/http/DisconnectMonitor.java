@@ -1,7 +1,6 @@
-package io.operatorlib.testing.apiserver.internal.http.streams;
+package io.operatorlib.testing.apiserver.internal.http;
 
 import io.operatorlib.spi.ApiResponse;
-import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

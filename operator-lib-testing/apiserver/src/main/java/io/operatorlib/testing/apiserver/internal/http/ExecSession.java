@@ -1,13 +1,11 @@
-package io.operatorlib.testing.apiserver.internal.http.streams;
+package io.operatorlib.testing.apiserver.internal.http;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Connection;
-import io.operatorlib.testing.apiserver.internal.http.HttpExchange;
-import io.operatorlib.testing.apiserver.internal.http.HttpRequest;
-import io.operatorlib.testing.apiserver.internal.http.streams.ExecChannels.Channel;
+import io.operatorlib.testing.apiserver.internal.http.ExecChannels.Channel;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

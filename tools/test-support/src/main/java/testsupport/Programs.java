@@ -48,7 +48,8 @@ public final class Programs {
 
     /** A small application with etcd's Go client. */
     public static Path goClient() {
-        return find("an application with etcd's Go client", "programs/go-client-program").get(0);
+        return find("an application with etcd's Go client", "programs/go-client-program")
+                .get(0);
     }
 
     /** The folder with kube-apiserver, its etcd, kube-controller-manager and kubectl. */

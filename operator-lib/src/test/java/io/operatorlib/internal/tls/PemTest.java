@@ -66,12 +66,15 @@ final class PemTest {
         random.setSeed(1);
         var generator = KeyPairGenerator.getInstance(algorithm, GENERATORS);
         generator.initialize(bits, random);
-        return PrivateKeyInfo.getInstance(generator.generateKeyPair().getPrivate().getEncoded());
+        return PrivateKeyInfo.getInstance(
+                generator.generateKeyPair().getPrivate().getEncoded());
     }
 
     /** The older formats, PKCS #1 and SEC 1, are what PKCS #8 has inside. */
     private static byte[] encode(String label, PrivateKeyInfo key) throws IOException {
-        return label.equals(PKCS8) ? key.getEncoded() : key.parsePrivateKey().toASN1Primitive().getEncoded();
+        return label.equals(PKCS8)
+                ? key.getEncoded()
+                : key.parsePrivateKey().toASN1Primitive().getEncoded();
     }
 
     private static String pem(String label, byte[] key) {

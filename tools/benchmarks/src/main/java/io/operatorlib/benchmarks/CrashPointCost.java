@@ -91,7 +91,8 @@ public final class CrashPointCost {
                     .metadata(seen.childMeta(stage + "-migration"))
                     .spec(new V1JobSpec().template(describePod(image, "Never")));
             var migration = Rollout.of(seen, job).oncePer(image);
-            plan = plan.independently(part -> part.generate(GeneratedSecret.of(login).password("password").retained())
+            plan = plan.independently(part -> part.generate(
+                            GeneratedSecret.of(login).password("password").retained())
                     .apply(new V1ConfigMap().metadata(seen.childMeta(stage)).data(Map.of("image", image)))
                     .applyAndWait(database)
                     .applyAndWait(migration)

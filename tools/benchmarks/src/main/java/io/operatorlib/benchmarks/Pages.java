@@ -2,10 +2,10 @@ package io.operatorlib.benchmarks;
 
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.Informer;
+import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;

@@ -77,7 +77,8 @@ class BannerAgentTest {
 
     @Test
     void theControllerAsksTheAgentsOfTheSite() throws Exception {
-        var controller = BannerExamples.withAgents(Controller.of(SiteOperator.SITE), new Agents(BannerAgent.PORT));
+        var controller = BannerExamples.withAgents(Controller.of(SiteOperator.SITE), new Agents(BannerAgent.PORT))
+                .reconcile(any -> Plan.withoutStatus());
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
                 .build();
         var source = (DeclaredPoll.State<SiteSpec, SiteStatus>)

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.internal.injection.CrashPoints;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedWorkloads;
+import io.operatorlib.testing.internal.injection.CrashPoints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

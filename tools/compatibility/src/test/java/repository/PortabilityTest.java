@@ -15,6 +15,7 @@ class PortabilityTest {
 
     /** The packages that start, isolate or measure processes. */
     private static final List<String> PROCESS_PACKAGES = List.of(
+            "testing/cluster/process",
             "testing/cluster/internal/process",
             "testing/cluster/internal/images",
             "crashtest/internal/isolation",

@@ -34,8 +34,8 @@ final class ExternalNames {
     private static final Pattern KEY =
             Pattern.compile("([a-z0-9.-]+\\.)?(operatorlib\\.io|coreos\\.com)/[a-z0-9.-]+|etcd_[a-z]+");
 
-    /** A name that is put together: {@code <cluster>-latch}, {@code <group>/conversion-data}. */
-    private static final Pattern SUFFIX = Pattern.compile("\u0001((-[a-z]+)+|/conversion-[a-z]+)");
+    /** A name that is put together: {@code <cluster>-latch}, {@code <namespace>.<lease>-fence}, {@code <group>/conversion-data}. */
+    private static final Pattern SUFFIX = Pattern.compile("(\u0001\\.)?\u0001((-[a-z]+)+|/conversion-[a-z]+)");
 
     /** What the first argument of these methods names. */
     private static final Map<String, String> NAMING = Map.of(
@@ -101,7 +101,7 @@ final class ExternalNames {
                         && joined.name.equals("makeConcatWithConstants")
                         && joined.bsmArgs[0] instanceof String recipe
                         && SUFFIX.matcher(recipe).matches()) {
-                    lines.add("name *" + recipe.substring(1));
+                    lines.add("name *" + recipe.substring(recipe.lastIndexOf('\u0001') + 1));
                 }
             }
         }

@@ -9,7 +9,6 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Measure;
 import io.operatorlib.Operator;
-
 import io.operatorlib.Resource;
 import io.operatorlib.Shard;
 import io.operatorlib.crd.Crd;

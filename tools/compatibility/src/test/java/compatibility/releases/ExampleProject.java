@@ -38,14 +38,17 @@ record ExampleProject(Path folder, List<Path> libraries) {
         List<Path> files = Jars.files(from, Integer.MAX_VALUE);
         assertThat(files).as("the files of %s", from).isNotEmpty();
         for (Path file : files) {
-            write(filter.apply(Path.of(to).resolve(from.relativize(file)).toString()), filter.apply(Files.readString(file)));
+            write(
+                    filter.apply(Path.of(to).resolve(from.relativize(file)).toString()),
+                    filter.apply(Files.readString(file)));
         }
     }
 
     /** Runs shell commands in the project's root, as its author would in a working copy. */
     void upgrade(List<String> commands) {
         Command.of("sh", "-ec", "git init -q; git add src").in(folder).run().successful();
-        commands.forEach(command -> Command.of("sh", "-ec", command).in(folder).run().successful());
+        commands.forEach(
+                command -> Command.of("sh", "-ec", command).in(folder).run().successful());
     }
 
     /**
@@ -65,7 +68,13 @@ record ExampleProject(Path folder, List<Path> libraries) {
                 .with("-XX:ReservedCodeCacheSize=240m", "-Dsun.net.httpserver.nodelay=true")
                 // on an overloaded machine, a simulated thread may wait long without being blocked
                 .with("-Doperatorlib.sim.stuckSeconds=300")
-                .with("-cp", Jars.join(Jars.concat(own, upgradeLibraries())), TestRunner.class.getName(), classes, names, tags)
+                .with(
+                        "-cp",
+                        Jars.join(Jars.concat(own, upgradeLibraries())),
+                        TestRunner.class.getName(),
+                        classes,
+                        names,
+                        tags)
                 .in(folder)
                 .log(log)
                 .run(Duration.ofMinutes(DEADLINE_MINUTES))
@@ -85,6 +94,8 @@ record ExampleProject(Path folder, List<Path> libraries) {
         Set<String> replaced = Jars.today().stream().map(Jars::artifactId).collect(Collectors.toSet());
         return Jars.concat(
                 Jars.today(),
-                libraries.stream().filter(jar -> !replaced.contains(Jars.artifactId(jar))).toList());
+                libraries.stream()
+                        .filter(jar -> !replaced.contains(Jars.artifactId(jar)))
+                        .toList());
     }
 }

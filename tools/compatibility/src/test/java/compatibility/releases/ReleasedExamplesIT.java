@@ -43,7 +43,8 @@ class ReleasedExamplesIT {
     @Test
     void theOperatorOfTheReadmePassesTheTestOfItsSample() throws IOException {
         var project = createProject("readme");
-        String program = findBlocks("java", Files.readString(release.resolve("README.md"))).get(0);
+        String program = findBlocks("java", Files.readString(release.resolve("README.md")))
+                .get(0);
         project.write("src/main/java/GreetingOperator.java", "package com.example.greeting;\n" + program);
         project.copy(release.resolve("docs/samples/plain/src/test"), "src/test", identity());
 
@@ -98,14 +99,22 @@ class ReleasedExamplesIT {
             """)
     void aBrokenExampleFails(String methods, String message) throws IOException {
         var project = createProject("broken");
-        project.write("src/test/java/BrokenTest.java", "import org.junit.jupiter.api.Test; class BrokenTest {" + methods + "}");
+        project.write(
+                "src/test/java/BrokenTest.java",
+                "import org.junit.jupiter.api.Test; class BrokenTest {" + methods + "}");
 
         assertThatThrownBy(() -> project.test(UNIT_TESTS, QUICK)).hasMessageContaining(message);
     }
 
     /** Some tests compare their output with a page, so the project stands in a copy of the release's sources. */
     private ExampleProject upgradeManual() throws IOException {
-        Command.of("sh", "-ec", "git archive \"$1\" | tar -x -C \"$2\"", "sh", Releases.last().commit(), folder)
+        Command.of(
+                        "sh",
+                        "-ec",
+                        "git archive \"$1\" | tar -x -C \"$2\"",
+                        "sh",
+                        Releases.last().commit(),
+                        folder)
                 .in(Checkout.ROOT)
                 .run()
                 .successful();

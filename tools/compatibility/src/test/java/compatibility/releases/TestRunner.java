@@ -29,7 +29,9 @@ final class TestRunner {
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
                                 .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(Path.of(arguments[0]))))
-                                .filters(ClassNameFilter.includeClassNamePatterns(arguments[1]), TagFilter.includeTags(arguments[2]))
+                                .filters(
+                                        ClassNameFilter.includeClassNamePatterns(arguments[1]),
+                                        TagFilter.includeTags(arguments[2]))
                                 .build(),
                         listener);
         var summary = listener.getSummary();

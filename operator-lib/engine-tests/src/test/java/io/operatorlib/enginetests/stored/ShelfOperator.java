@@ -58,10 +58,12 @@ final class ShelfOperator {
         return plan.prune(box).condition(Condition.ready(true, "Filled", "all boxes exist"));
     }
 
-    private record Boxes(Map<String, Map<String, String>> byOwner, Consumer<String> actions) implements ExternalClient<Box> {
+    private record Boxes(Map<String, Map<String, String>> byOwner, Consumer<String> actions)
+            implements ExternalClient<Box> {
         @Override
         public Map<String, Box> list(ExternalCall call) {
-            return findOwned(call).entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, found -> new Box(true, found.getValue())));
+            return findOwned(call).entrySet().stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, found -> new Box(true, found.getValue())));
         }
 
         @Override

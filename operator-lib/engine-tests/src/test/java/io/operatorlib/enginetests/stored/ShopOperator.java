@@ -51,18 +51,22 @@ final class ShopOperator {
                         .handles(Tell.class, (tell, seen, context) -> actions.accept(tell.what()))
                         .cleanup("example.com/shop", ShopOperator::close)
                         .reconcile("shop", ShopOperator::reconcile))
-                .controller(Controller.of(SHOP).owns(V1ConfigMap.class).reconcile("dashboard", ShopOperator::showDashboard));
+                .controller(Controller.of(SHOP)
+                        .owns(V1ConfigMap.class)
+                        .reconcile("dashboard", ShopOperator::showDashboard));
     }
 
     private static Plan<Status> reconcile(Observed<Spec, Status> seen) {
         boolean imported = seen.remembered("imported").isPresent();
-        var login = GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login"))).password("password");
+        var login = GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
+                .password("password");
         var web = Resources.deployment(
                 seen.childMeta("web"), Map.of("shop", seen.meta().name()), 1, pods(seen, "web:1", "login", "Always"));
         var plan = Plan.of(new Status(imported))
                 .generate(login.rotatedPer(seen.spec().rotate()))
                 .apply(Rollout.of(seen, web))
-                .apply(Rollout.of(seen, job(seen, "migration", "migration:1", "login")).oncePer("1"))
+                .apply(Rollout.of(seen, job(seen, "migration", "migration:1", "login"))
+                        .oncePer("1"))
                 .runOnce("announced", "yes", new Tell("announce"));
         return (imported ? plan : plan.and(importData(seen))).prune();
     }
@@ -84,7 +88,8 @@ final class ShopOperator {
 
     private static Plan<Status> showDashboard(Observed<Spec, Status> seen) {
         var plan = Plan.<Status>withoutStatus();
-        return (seen.spec().dashboard() ? plan.apply(new V1ConfigMap().metadata(seen.childMeta("dashboard"))) : plan).prune();
+        return (seen.spec().dashboard() ? plan.apply(new V1ConfigMap().metadata(seen.childMeta("dashboard"))) : plan)
+                .prune();
     }
 
     private static V1Job job(Observed<Spec, Status> seen, String name, String image, String secret) {
@@ -93,11 +98,14 @@ final class ShopOperator {
                 .spec(new V1JobSpec().backoffLimit(0).template(pods(seen, image, secret, "Never")));
     }
 
-    private static V1PodTemplateSpec pods(Observed<Spec, Status> seen, String image, String secret, String restartPolicy) {
-        var source = new V1EnvFromSource().secretRef(new V1SecretEnvSource().name(seen.meta().name() + "-" + secret));
+    private static V1PodTemplateSpec pods(
+            Observed<Spec, Status> seen, String image, String secret, String restartPolicy) {
+        var source = new V1EnvFromSource()
+                .secretRef(new V1SecretEnvSource().name(seen.meta().name() + "-" + secret));
         return new V1PodTemplateSpec()
                 .spec(new V1PodSpec()
                         .restartPolicy(restartPolicy)
-                        .addContainersItem(new V1Container().name("main").image(image).addEnvFromItem(source)));
+                        .addContainersItem(
+                                new V1Container().name("main").image(image).addEnvFromItem(source)));
     }
 }

@@ -34,16 +34,20 @@ class StoredSecretsTest {
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
     private final Sim sim = Sim.seeded(1);
-    private final SimCluster cluster = SimCluster.running(sim, ports -> Operator.named("vaults")
-            .crd(Crd.hub(VAULT))
-            .controller(Controller.of(VAULT).owns(V1Secret.class).reconcile(StoredSecretsTest::reconcile)));
+    private final SimCluster cluster = SimCluster.running(
+            sim,
+            ports -> Operator.named("vaults")
+                    .crd(Crd.hub(VAULT))
+                    .controller(Controller.of(VAULT).owns(V1Secret.class).reconcile(StoredSecretsTest::reconcile)));
 
     private static Plan<Status> reconcile(Observed<Spec, Status> seen) {
         var login = GeneratedSecret.of(new V1Secret().metadata(seen.ownedMeta("login")))
                 .password("password")
                 .retained()
                 .rotatedPer(seen.spec().rotate());
-        return seen.spec().paused() ? Plan.of(new Status()) : Plan.of(new Status()).generate(login);
+        return seen.spec().paused()
+                ? Plan.of(new Status())
+                : Plan.of(new Status()).generate(login);
     }
 
     @BeforeEach
@@ -86,7 +90,8 @@ class StoredSecretsTest {
     }
 
     private void store(String manager, String annotations) {
-        JsonObject secret = Json.parse("""
+        JsonObject secret =
+                Json.parse("""
                 {'apiVersion':'v1','kind':'Secret','type':'Opaque','data':{'password':'%s'},
                  'metadata':{'name':'login','namespace':'default','uid':'login','creationTimestamp':'2026-01-01T00:00:00Z','annotations':%s,
                    'managedFields':[{'manager':'%s','operation':'Update','apiVersion':'v1','fieldsType':'FieldsV1',

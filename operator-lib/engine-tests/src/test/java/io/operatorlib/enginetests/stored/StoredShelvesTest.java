@@ -95,7 +95,8 @@ class StoredShelvesTest {
 
     private List<String> listChangedShelves() {
         return cluster.mutationsByOperator().stream()
-                .filter(request -> request.changed() && request.resource().equals(findServed().plural()))
+                .filter(request -> request.changed()
+                        && request.resource().equals(findServed().plural()))
                 .map(request -> request.name())
                 .toList();
     }
@@ -104,8 +105,8 @@ class StoredShelvesTest {
         cluster.create("/api/v1/namespaces", "{\"metadata\":{\"name\":\"shelves\"}}");
         cluster.create(Json.parse(ShelfOperator.CRD.json()));
         StoredFiles.put(cluster, StoredFiles.read(release + "/shelves.yaml"));
-        cluster.operator(
-                ports -> ShelfOperator.create(release.equals("0.6.0"), boxes, actions::add).start(ports.environment()));
+        cluster.operator(ports -> ShelfOperator.create(release.equals("0.6.0"), boxes, actions::add)
+                .start(ports.environment()));
         sim.pass(SETTLING);
     }
 
@@ -125,7 +126,8 @@ class StoredShelvesTest {
     }
 
     private static Map<String, String> nameBoxes(IntStream numbers) {
-        return numbers.mapToObj(number -> "box-" + number).collect(Collectors.toMap(name -> name, any -> "", (first, any) -> first, TreeMap::new));
+        return numbers.mapToObj(number -> "box-" + number)
+                .collect(Collectors.toMap(name -> name, any -> "", (first, any) -> first, TreeMap::new));
     }
 
     private String readReconciledReason(String name) {

@@ -78,7 +78,8 @@ class StoredShopsTest {
         assertThat(cluster.list(CORE + "events"))
                 .filteredOn(event -> Json.text(event, "type").equals("Warning"))
                 .extracting(event -> Json.text(event, "message"))
-                .anySatisfy(message -> assertThat(message).contains("failed-import", "remembered.operatorlib.io/imported"));
+                .anySatisfy(
+                        message -> assertThat(message).contains("failed-import", "remembered.operatorlib.io/imported"));
 
         cluster.delete(JOBS + "failed-import");
         sim.pass(SETTLING);
@@ -91,9 +92,9 @@ class StoredShopsTest {
     void aRunningJobWhoseStartIsRememberedIsPrunedOnlyAfterItsSuccess() throws IOException {
         start("importing");
         String web = DEPLOYMENTS + "importing-web";
-        cluster.patch(web + "/status", """
-                {"status":{"observedGeneration":%s,"readyReplicas":1,"availableReplicas":1,"unavailableReplicas":0}}"""
-                .formatted(Json.at(cluster.get(web).orElseThrow(), "metadata", "generation")));
+        cluster.patch(
+                web + "/status", """
+                {"status":{"observedGeneration":%s,"readyReplicas":1,"availableReplicas":1,"unavailableReplicas":0}}""".formatted(Json.at(cluster.get(web).orElseThrow(), "metadata", "generation")));
         complete("importing-migration");
         assertThat(listDeletions()).isEmpty();
 
@@ -159,7 +160,8 @@ class StoredShopsTest {
     void aCleanupThatWaitedTakesItsLastBackupOnceMoreAndEnds() throws IOException {
         start("closing");
         assertThat(listDeletions()).containsExactly("closing-last-backup");
-        cluster.patch(JOBS + "closing-last-backup", "{\"metadata\":{\"finalizers\":null}}"); // as the garbage collector does
+        cluster.patch(
+                JOBS + "closing-last-backup", "{\"metadata\":{\"finalizers\":null}}"); // as the garbage collector does
         edit("closing", "{\"hold\":false}");
         assertThat(actions).isEmpty();
 
@@ -205,7 +207,10 @@ class StoredShopsTest {
     }
 
     private JsonObject findStored(String name) {
-        return stored.stream().filter(object -> Json.key(object).name().equals(name)).findFirst().orElseThrow();
+        return stored.stream()
+                .filter(object -> Json.key(object).name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String readPassword(String name) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class ValueInternals {
     private ValueInternals() {}
 

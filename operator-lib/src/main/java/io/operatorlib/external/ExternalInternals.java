@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class ExternalInternals {
     private ExternalInternals() {}
 

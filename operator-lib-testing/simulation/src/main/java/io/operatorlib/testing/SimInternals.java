@@ -67,7 +67,7 @@ public final class SimInternals {
      *
      * @hidden
      */
-    @InternalApi(stable = false)
+    @InternalApi
     public static final class Unstable {
         private Unstable() {}
 

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  *
  * @hidden
  */
-@InternalApi(stable = false)
+@InternalApi
 public final class ApiServerInternals {
     private ApiServerInternals() {}
 

@@ -616,7 +616,7 @@ public final class ChaosScenario<W> {
      *
      * @hidden
      */
-    @InternalApi(stable = false)
+    @InternalApi
     public static final class Internals {
         private Internals() {}
 

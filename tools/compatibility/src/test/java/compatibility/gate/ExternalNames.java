@@ -32,7 +32,7 @@ final class ExternalNames {
 
     /** {@code operatorlib.io/release} is a key of an annotation or a label, {@code etcd_cluster} an older one. */
     private static final Pattern KEY =
-            Pattern.compile("([a-z0-9.-]+\\.)?(operatorlib\\.io|coreos\\.com)/[a-z0-9.-]+|etcd_[a-z]+");
+            Pattern.compile("([a-z0-9.-]+\\.)?(operatorlib\\.io|coreos\\.com)/[a-z0-9.-]*[a-z0-9]|etcd_[a-z]+");
 
     /** A name that is put together: {@code <cluster>-latch}, {@code <namespace>.<lease>-fence}, {@code <group>/conversion-data}. */
     private static final Pattern SUFFIX = Pattern.compile("(\u0001\\.)?\u0001((-[a-z]+)+|/conversion-[a-z]+)");

@@ -14,7 +14,4 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
-public @interface InternalApi {
-    /** False if any release may change the type. It counts only if no earlier release has had the type without it. */
-    boolean stable() default true;
-}
+public @interface InternalApi {}

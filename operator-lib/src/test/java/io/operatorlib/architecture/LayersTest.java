@@ -16,8 +16,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 
 import io.operatorlib.KubeApis;
-import io.operatorlib.ValueInternals;
-import io.operatorlib.external.ExternalInternals;
+import io.operatorlib.internal.InternalApi;
 import java.util.ArrayList;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,8 +31,6 @@ class LayersTest {
     /** What a signature that users see must not mention. */
     private static final Set<String> HIDDEN = Set.of("okhttp3.", "com.google.gson.", "io.operatorlib.internal.");
 
-    /** These hidden classes hand the insides of an author's values to the engine, so their signatures have internal types. */
-    private static final Set<String> BRIDGES = Set.of(ValueInternals.class.getName(), ExternalInternals.class.getName());
 
     private static final String INTERNAL = "io.operatorlib.internal";
 
@@ -57,7 +54,7 @@ class LayersTest {
         var found = new ArrayList<String>();
         for (JavaClass type : CLASSES) {
             if (type.getPackageName().startsWith("io.operatorlib.internal")
-                    || BRIDGES.contains(type.getName())
+                    || type.isAnnotatedWith(InternalApi.class) // a hidden bridge, which no user sees
 || !type.getModifiers().contains(JavaModifier.PUBLIC)) {
                 continue;
             }

@@ -91,7 +91,7 @@ public final class LoopMetrics implements QueueMetrics {
         this.waited = timer("workqueue.queue.duration", queue);
         this.worked = timer("workqueue.work.duration", queue);
         this.forgotten = counter("operatorlib.objects.forgotten", controller);
-        counter("operatorlib.reconciles.skipped", controller); // deprecated: dashboards may name it
+        
     }
 
     /**

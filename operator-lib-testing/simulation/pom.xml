@@ -9,7 +9,7 @@
   </parent>
   <artifactId>operator-lib-simulation</artifactId>
   <name>operator-lib-simulation</name>
-  <description>A deterministic simulation of operators with fault injection by seed, contracts for API servers and a linearizability checker.</description>
+  <description>A deterministic simulation of operators with fault injection by seed, a contract for conversions and a linearizability checker.</description>
 
   <properties>
     <module.name>io.operatorlib.testing.simulation</module.name>

@@ -114,8 +114,7 @@ public final class FaultReport {
                 reports.get(0).ways(),
                 reports.stream().mapToInt(FaultReport::runs).sum(),
                 reports.stream()
-                        .mapToInt(
-                                report -> report.results.failures().size())
+                        .mapToInt(report -> report.results.failures().size())
                         .sum(),
                 reports.stream().mapToInt(FaultReport::injected).sum(),
                 reports.stream()

@@ -62,103 +62,93 @@ public final class SimInternals {
         return cluster.byWorkloads.contains(resource + " " + key);
     }
 
-    /**
-     * Those that any release may change.
-     *
-     * @hidden
-     */
-    @InternalApi
-    public static final class Unstable {
-        private Unstable() {}
+    /** The effects of the operator by their steps. */
+    public static Journal journal(Sim sim) {
+        return sim.kernel.journal();
+    }
 
-        /** The effects of the operator by their steps. */
-        public static Journal journal(Sim sim) {
-            return sim.kernel.journal();
-        }
+    /** What the run knows of external systems. */
+    public static ExternalSystems external(Sim sim) {
+        return sim.kernel.external();
+    }
 
-        /** What the run knows of external systems. */
-        public static ExternalSystems external(Sim sim) {
-            return sim.kernel.external();
-        }
+    /** The runs of a scenario with one injection point each, of which every n-th is chosen. */
+    public static InjectionRuns createRuns(String name, long seed, int every, Scenario scenario) {
+        return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected);
+    }
 
-        /** The runs of a scenario with one injection point each, of which every n-th is chosen. */
-        public static InjectionRuns createRuns(String name, long seed, int every, Scenario scenario) {
-            return new InjectionRuns(name, seed, every, scenario, Sim::sharing, Sim::injected);
-        }
+    /** The effects of the operator, at which it can crash. */
+    public static Effects effects(Sim sim) {
+        return sim.effects;
+    }
 
-        /** The effects of the operator, at which it can crash. */
-        public static Effects effects(Sim sim) {
-            return sim.effects;
-        }
+    /** The watch events of the operator, which it can miss. */
+    public static WatchEventLog watchEvents(Sim sim) {
+        return sim.watchEvents;
+    }
 
-        /** The watch events of the operator, which it can miss. */
-        public static WatchEventLog watchEvents(Sim sim) {
-            return sim.watchEvents;
-        }
+    /** The stages of the run. */
+    public static Stages stages(Sim sim) {
+        return sim.kernel.stages();
+    }
 
-        /** The stages of the run. */
-        public static Stages stages(Sim sim) {
-            return sim.kernel.stages();
-        }
+    /** What the webhooks of an operator that {@link SimCluster#running} has installed do at a second call, under {@code Checks}. */
+    public static SecondEdits secondEdits(SimCluster cluster) {
+        return cluster.secondEdits;
+    }
 
-        /** What the webhooks of an operator that {@link SimCluster#running} has installed do at a second call, under {@code Checks}. */
-        public static SecondEdits secondEdits(SimCluster cluster) {
-            return cluster.secondEdits;
-        }
+    /** The conversions of an operator that {@link SimCluster#running} has installed. */
+    public static List<Conversion<?, ?>> conversions(SimCluster cluster) {
+        return cluster.conversions;
+    }
 
-        /** The conversions of an operator that {@link SimCluster#running} has installed. */
-        public static List<Conversion<?, ?>> conversions(SimCluster cluster) {
-            return cluster.conversions;
-        }
+    /** Like {@link Sim#note}, for the beginning of a fault. */
+    public static void noteFault(Sim sim, String what) {
+        sim.kernel.noteFault(what);
+    }
 
-        /** Like {@link Sim#note}, for the beginning of a fault. */
-        public static void noteFault(Sim sim, String what) {
-            sim.kernel.noteFault(what);
-        }
+    /** The report that a test gets for the results of its runs. */
+    public static FaultReport createReport(InjectionResults results) {
+        return new FaultReport(results);
+    }
 
-        /** The report that a test gets for the results of its runs. */
-        public static FaultReport createReport(InjectionResults results) {
-            return new FaultReport(results);
-        }
+    /** Whether a run has failed, and the test has not asked for the failures. */
+    public static boolean hasUnreadFailures(FaultReport report) {
+        return !report.read && !report.results.failures().isEmpty();
+    }
 
-        /** Whether a run has failed, and the test has not asked for the failures. */
-        public static boolean hasUnreadFailures(FaultReport report) {
-            return !report.read && !report.results.failures().isEmpty();
-        }
+    /** Sets what the summary of a report lists as not checked. */
+    public static void setNotChecked(FaultReport report, List<String> subjects) {
+        report.notChecked = List.copyOf(subjects);
+    }
 
-        /** Sets what the summary of a report lists as not checked. */
-        public static void setNotChecked(FaultReport report, List<String> subjects) {
-            report.notChecked = List.copyOf(subjects);
-        }
+    /** Waits until the API server serves a kind. */
+    public static void awaitServed(SimCluster cluster, String apiVersion, String kind) {
+        cluster.awaitServed(apiVersion, kind);
+    }
 
-        /** Waits until the API server serves a kind. */
-        public static void awaitServed(SimCluster cluster, String apiVersion, String kind) {
-            cluster.awaitServed(apiVersion, kind);
-        }
+    /** Creates an object as the user, unless it has an unknown field. */
+    public static void createStrictly(SimCluster cluster, JsonObject manifest) {
+        cluster.createStrictly(manifest);
+    }
 
-        /** Creates an object as the user, unless it has an unknown field. */
-        public static void createStrictly(SimCluster cluster, JsonObject manifest) {
-            cluster.createStrictly(manifest);
-        }
+    /** Lets {@link #createStrictly} accept unknown fields from now on. */
+    public static void dropUnknownFields(SimCluster cluster) {
+        cluster.dropsUnknownFields = true;
+    }
 
-        /** Lets {@link #createStrictly} accept unknown fields from now on. */
-        public static void dropUnknownFields(SimCluster cluster) {
-            cluster.dropsUnknownFields = true;
-        }
+    /** Reports the operator's reconciles from now on. */
+    public static void trace(SimCluster cluster, Tracing tracing) {
+        cluster.tracing = tracing;
+    }
 
-        /** Reports the operator's reconciles from now on. */
-        public static void trace(SimCluster cluster, Tracing tracing) {
-            cluster.tracing = tracing;
-        }
+    /** Sets whether the writes of each {@link SimCluster#program} are refused. */
+    public static void refuseProgramWrites(SimCluster cluster, boolean refuse) {
+        cluster.programsReadOnly = refuse;
+    }
 
-        /** Sets whether the writes of each {@link SimCluster#program} are refused. */
-        public static void refuseProgramWrites(SimCluster cluster, boolean refuse) {
-            cluster.programsReadOnly = refuse;
-        }
-
-        /** The user name of the operator's requests. */
-        public static String operatorName(SimCluster cluster) {
-            return cluster.operator.name();
-        }
+    /** The user name of the operator's requests. */
+    public static String operatorName(SimCluster cluster) {
+        return cluster.operator.name();
     }
 }

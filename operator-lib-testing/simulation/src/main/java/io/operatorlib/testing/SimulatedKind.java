@@ -104,7 +104,7 @@ public final class SimulatedKind<D> {
     }
 
     private SlowObjects slowObjects() {
-        return SimInternals.Unstable.external(sim).slowObjects();
+        return SimInternals.external(sim).slowObjects();
     }
 
     private SlowObjects.Id identify(ExternalCall call, String name) {

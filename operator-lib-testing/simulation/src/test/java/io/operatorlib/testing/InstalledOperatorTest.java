@@ -144,8 +144,10 @@ class InstalledOperatorTest {
         var chaos = Chaos.of(1).faults(0).over(Duration.ofMinutes(1)).into(folder);
         String json = "{apiVersion:'example.com/v1',kind:Note,metadata:{name:a},spec:{text:hello,autor:me}}";
 
-        for (var strict :
-                List.of(scenario.given(yaml), scenario.given(json), scenario.given(Files.writeString(folder.resolve("a.yaml"), yaml)))) {
+        for (var strict : List.of(
+                scenario.given(yaml),
+                scenario.given(json),
+                scenario.given(Files.writeString(folder.resolve("a.yaml"), yaml)))) {
             assertThatThrownBy(() -> chaos.play(strict)).hasMessageContainingAll("unknown field", "spec.autor");
         }
         chaos.play(scenario.given(json.replace(",autor:me", "")));

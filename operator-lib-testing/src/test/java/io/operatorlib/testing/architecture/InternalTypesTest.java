@@ -24,8 +24,7 @@ class InternalTypesTest {
     @Test
     void theBridgesBetweenThePackagesOfTheKitAreMarked() {
         assertThat(PUBLIC.stream().filter(InternalTypesTest::isInternal).map(JavaClass::getName))
-                .contains(
-                        "io.operatorlib.testing.SimInternals", "io.operatorlib.testing.apiserver.ApiServerInternals");
+                .contains("io.operatorlib.testing.SimInternals", "io.operatorlib.testing.apiserver.ApiServerInternals");
     }
 
     @Test

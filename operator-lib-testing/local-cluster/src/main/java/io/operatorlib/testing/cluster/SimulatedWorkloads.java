@@ -34,6 +34,7 @@ public final class SimulatedWorkloads {
      */
     public static void addTo(SimCluster cluster, Predicate<V1PodSpec> fails) {
         cluster.collectGarbage();
-        SimInternals.workloads(cluster, ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails));
+        SimInternals.workloads(
+                cluster, ports -> ClusterControllers.ofWorkloads(ports.kubeApi(), ports.scheduler(), fails));
     }
 }

@@ -74,7 +74,8 @@ class SimulatedWorkloadsTest {
 
             cluster.delete(path);
             sim.pass(SOON);
-            cluster.list(PODS).forEach(pod -> cluster.delete(PODS + "/" + Json.key(pod).name()));
+            cluster.list(PODS)
+                    .forEach(pod -> cluster.delete(PODS + "/" + Json.key(pod).name()));
             sim.pass(SOON);
 
             assertThat(cluster.list(PODS)).isEmpty();

@@ -49,7 +49,8 @@ final class Stores {
     }
 
     /** The expectation is about the status only: the checks of the user actions must find the rest. */
-    static ChaosScenario<SimCluster> scenario(ControllerOptions options, Supplier<Reconciler<Spec, Status>> atEachStart) {
+    static ChaosScenario<SimCluster> scenario(
+            ControllerOptions options, Supplier<Reconciler<Spec, Status>> atEachStart) {
         return ChaosScenario.of(
                         "store",
                         ports -> Operator.named("stores")

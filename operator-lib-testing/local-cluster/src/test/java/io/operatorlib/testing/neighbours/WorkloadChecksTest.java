@@ -115,9 +115,7 @@ class WorkloadChecksTest {
                 .reconcile(seen -> reconcile(seen, bug));
         var scenario = ChaosScenario.ofOperator(
                         "agent",
-                        () -> Operator.named("agents")
-                                .crd(Crd.hub(AGENT))
-                                .controller(controller))
+                        () -> Operator.named("agents").crd(Crd.hub(AGENT)).controller(controller))
                 .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
                 .given("""
                         apiVersion: v1

@@ -255,7 +255,8 @@ class CheckCasesTest {
         }));
 
         Shops.run("freshStarts", scenario.edit("quiet", SHOP, "a", spec -> new Spec("1", false)));
-        assertThatThrownBy(() -> Shops.run("freshStarts", scenario.edit("upgrade", SHOP, "a", spec -> new Spec("2", true))))
+        assertThatThrownBy(() ->
+                        Shops.run("freshStarts", scenario.edit("upgrade", SHOP, "a", spec -> new Spec("2", true))))
                 .hasMessageContaining("containers[0].image");
     }
 

@@ -104,8 +104,7 @@ class CorrectShapesTest {
             return Plan.of(new Status(job.complete())).applyAndWait(job);
         });
 
-        Shops.run("failedJobs",
-                scenario(sim -> ports -> operator(controller).options(PLAIN)));
+        Shops.run("failedJobs", scenario(sim -> ports -> operator(controller).options(PLAIN)));
     }
 
     @ParameterizedTest

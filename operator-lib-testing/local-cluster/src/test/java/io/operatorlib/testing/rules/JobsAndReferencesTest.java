@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.LargeOnly;
 
-/** {@link Checks#V0_6} finds bugs that {@link Checks#V0_5} misses, and that set keeps its results. */
+/** The rules of {@link Checks} find the bugs around failed and deleted Jobs, missing references, and work that only a status records. */
 @LargeOnly
 class JobsAndReferencesTest {
     private static final List<String> RULES = List.of("missingReferences", "failedJobs", "deletedJobs");

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.LargeOnly;
 import testsupport.Slow;
 
-/** Each rule of {@link Checks#V0_5} finds its planted bug, and passes the operator without that bug. */
+/** Each rule of {@link Checks} finds its planted bug, and passes the operator without that bug. */
 @LargeOnly
 class RulesTest {
     private static final List<String> RULES = List.of(
@@ -59,8 +59,7 @@ class RulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = BUGS)
     void aRuleFindsItsBugDespiteAnotherExemption(String rule, Bug bug, String subject, String harm) {
-        assertThatThrownBy(
-                        () -> Shops.run(rule, Shops.scenario(bug).exempt(rule, "other*", "intended")))
+        assertThatThrownBy(() -> Shops.run(rule, Shops.scenario(bug).exempt(rule, "other*", "intended")))
                 .hasMessageContainingAll(
                         harm, "scenario.exempt(\"" + rule + "\", \"" + subject + "\", reason)", "'shop/" + rule + "/");
     }

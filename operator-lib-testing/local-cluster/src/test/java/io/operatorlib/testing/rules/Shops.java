@@ -93,9 +93,7 @@ final class Shops {
     }
 
     static Operator operator(Controller<Spec, Status> controller) {
-        return Operator.named("shops")
-                .crd(Crd.hub(SHOP))
-                .controller(controller);
+        return Operator.named("shops").crd(Crd.hub(SHOP)).controller(controller);
     }
 
     static void run(String check, ChaosScenario<?> scenario) throws Throwable {

@@ -199,7 +199,7 @@ public final class Chaos {
     }
 
     private static FaultReport addLimits(ChaosScenario<?> scenario, FaultReport report) {
-        SimInternals.Unstable.setNotChecked(report, Check.notChecked(scenario));
+        SimInternals.setNotChecked(report, Check.notChecked(scenario));
         return report;
     }
 

@@ -235,14 +235,14 @@ public final class ChaosScenario<W> {
 
     private static void create(SimCluster cluster, JsonObject object, boolean strict) {
         String kind = Json.text(object, "kind");
-        SimInternals.Unstable.awaitServed(cluster, Json.text(object, "apiVersion"), kind);
+        SimInternals.awaitServed(cluster, Json.text(object, "apiVersion"), kind);
         String namespace = "/api/v1/namespaces/" + Json.text(object, "metadata", "name");
         if (kind.equals("Namespace")
                 && !namespace.endsWith("/")
                 && cluster.get(namespace).isPresent()) {
             cluster.patch(namespace, object.toString()); // it was created for the operator's roles
         } else if (strict) {
-            SimInternals.Unstable.createStrictly(cluster, object);
+            SimInternals.createStrictly(cluster, object);
         } else {
             cluster.create(object);
         }
@@ -416,7 +416,8 @@ public final class ChaosScenario<W> {
         if (reason.isBlank()) {
             throw new IllegalArgumentException("give the reason why " + subject + " is exempt from " + rule);
         }
-        List<CheckName> rules = Stream.of(CheckName.values()).filter(CheckName::isRule).toList();
+        List<CheckName> rules =
+                Stream.of(CheckName.values()).filter(CheckName::isRule).toList();
         var exemption = new Exemption(findByName(rule, "rule", rules), subject, reason);
         return new ChaosScenario<>(parts.withExemptions(plus(parts.exemptions(), exemption)));
     }
@@ -425,7 +426,8 @@ public final class ChaosScenario<W> {
         return all.stream()
                 .filter(one -> one.toString().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only " + all));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only " + all));
     }
 
     /**

@@ -69,7 +69,7 @@ final class CheckSuite<W> {
     private final Supplier<Edits> judgedEdits;
 
     CheckSuite(ChaosScenario<W> given, Chaos settings) {
-        this.plain = given.beforeFixture(sim -> SimInternals.Unstable.external(sim).followCalls())
+        this.plain = given.beforeFixture(sim -> SimInternals.external(sim).followCalls())
                 .afterFixture((sim, cluster) -> cluster.collectGarbage());
         this.chaos = settings;
         this.life = new WholeLife<>(
@@ -92,17 +92,46 @@ final class CheckSuite<W> {
         Survey survey = life.survey();
         return switch (name) {
             case LOST_VALUES -> prepareRule(name, LostValues::trials, "it applies to every scenario");
-            case LINKS -> prepareRule(name, judge -> Links.trials(survey, judge), "the operator makes no Ingress and no disruption budget");
-            case START_ORDER -> prepareRule(name, judge -> StartOrder.trials(survey, judge), "no pod runs; add SimulatedWorkloads");
-            case IGNORED_FIELDS -> prepareRule(name, judge -> IgnoredFields.trials(judgedEdits.get(), judge), "the spec has no fields");
-            case IMMUTABLE_FIELDS -> prepareRule(name, judge -> ImmutableFields.trials(judgedEdits.get(), judge), "it needs a child, and a field or an edit");
-            case ENDPOINTS -> prepareRule(name, judge -> Endpoints.trials(judgedEdits.get(), judge), "it needs a Service, a workload, and a field or an edit");
-            case MOUNTED_FILES -> prepareRule(name, judge -> MountedFiles.trials(judgedEdits.get(), judge), "it needs a mounted ConfigMap or Secret, and a field or an edit");
-            case LOST_STATUS -> prepareRule(name, judge -> LostStatus.trials(survey, judge), "the operator runs no Job and no action");
-            case REGENERATED_SECRETS -> prepareRule(name, judge -> RegeneratedSecrets.trials(survey, judge), "the operator makes no Secret for a pod or an external system");
-            case BUSY_OBJECTS -> prepareRule(name, judge -> BusyObjects.trials(survey, judge), "it needs SimulatedKind.busyFor");
-            case REPEATED_EDITS -> prepareRule(name, judge -> RepeatedEdits.trials(survey, judge), "it needs an object that AdmissionWebhook.edits changes");
-            case MISSING_REFERENCES -> prepareRule(name, judge -> MissingReferences.trials(survey, judge), NO_REFERENCE);
+            case LINKS ->
+                prepareRule(
+                        name,
+                        judge -> Links.trials(survey, judge),
+                        "the operator makes no Ingress and no disruption budget");
+            case START_ORDER ->
+                prepareRule(name, judge -> StartOrder.trials(survey, judge), "no pod runs; add SimulatedWorkloads");
+            case IGNORED_FIELDS ->
+                prepareRule(name, judge -> IgnoredFields.trials(judgedEdits.get(), judge), "the spec has no fields");
+            case IMMUTABLE_FIELDS ->
+                prepareRule(
+                        name,
+                        judge -> ImmutableFields.trials(judgedEdits.get(), judge),
+                        "it needs a child, and a field or an edit");
+            case ENDPOINTS ->
+                prepareRule(
+                        name,
+                        judge -> Endpoints.trials(judgedEdits.get(), judge),
+                        "it needs a Service, a workload, and a field or an edit");
+            case MOUNTED_FILES ->
+                prepareRule(
+                        name,
+                        judge -> MountedFiles.trials(judgedEdits.get(), judge),
+                        "it needs a mounted ConfigMap or Secret, and a field or an edit");
+            case LOST_STATUS ->
+                prepareRule(name, judge -> LostStatus.trials(survey, judge), "the operator runs no Job and no action");
+            case REGENERATED_SECRETS ->
+                prepareRule(
+                        name,
+                        judge -> RegeneratedSecrets.trials(survey, judge),
+                        "the operator makes no Secret for a pod or an external system");
+            case BUSY_OBJECTS ->
+                prepareRule(name, judge -> BusyObjects.trials(survey, judge), "it needs SimulatedKind.busyFor");
+            case REPEATED_EDITS ->
+                prepareRule(
+                        name,
+                        judge -> RepeatedEdits.trials(survey, judge),
+                        "it needs an object that AdmissionWebhook.edits changes");
+            case MISSING_REFERENCES ->
+                prepareRule(name, judge -> MissingReferences.trials(survey, judge), NO_REFERENCE);
             case FAILED_JOBS -> prepareRule(name, judge -> InterruptedJobs.failing(survey, judge), NO_JOB);
             case DELETED_JOBS -> prepareRule(name, judge -> InterruptedJobs.deleted(survey, judge), NO_JOB);
             case CONVERSIONS -> prepareConversions();
@@ -178,7 +207,9 @@ final class CheckSuite<W> {
 
     private List<Trial> deriveOutages(Survey survey) {
         return Outages.trials(
-                survey, life.deletion().countExternalWrites(), survey.dependencies().asksExternal());
+                survey,
+                life.deletion().countExternalWrites(),
+                survey.dependencies().asksExternal());
     }
 
     private Prepared prepareMissedEvents() {

@@ -107,7 +107,7 @@ final class FaultFreeRuns<W> {
                 };
             } catch (SimulationFailure e) {
                 // else the report would have only the errors of the run that is compared with this one
-                var lines = SimInternals.Unstable.journal(sim).errors().addTo(String.valueOf(e.getMessage()));
+                var lines = SimInternals.journal(sim).errors().addTo(String.valueOf(e.getMessage()));
                 throw new SimulationFailure(e.invariant(), String.join("\n", lines), e.getCause());
             }
         } catch (AssertionError e) {

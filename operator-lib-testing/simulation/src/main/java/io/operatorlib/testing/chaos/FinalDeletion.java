@@ -70,7 +70,7 @@ final class FinalDeletion<W> {
     /** Sends the requests, and does not wait. */
     void begin(Sim sim, W world) {
         SimInternals.retainInvariants(sim, Invariants.GENERAL);
-        SimInternals.Unstable.stages(sim).advance();
+        SimInternals.stages(sim).advance();
         sim.note(Timeline.DOES + "the resources are deleted");
         for (String path : resources) {
             try {
@@ -91,7 +91,7 @@ final class FinalDeletion<W> {
         if (findProblems(run, sim, world, findUsual(known), excused).isEmpty()) {
             return;
         }
-        ExternalSystems external = SimInternals.Unstable.external(sim);
+        ExternalSystems external = SimInternals.external(sim);
         sim.pass(external.untilAvailable());
         sim.pass(external.untilPolledAgain().plus(scenario.convergence()));
         List<String> problems = findProblems(run, sim, world, findUsual(edits), excused);
@@ -112,7 +112,7 @@ final class FinalDeletion<W> {
                 .filter(id -> !expected.objects().contains(id)
                         && count(objects, id.kind()) > count(expected.objects(), id.kind()))
                 .forEach(id -> problems.add(id + " still exists"));
-        SimInternals.Unstable.external(sim).readAgain().forEach((read, answers) -> {
+        SimInternals.external(sim).readAgain().forEach((read, answers) -> {
             if (answers.differ() && expected.removed().contains(describe(read, answers))) {
                 problems.add("something is left in an external system: \"" + read + "\" gives " + answers.now()
                         + " instead of " + answers.first());
@@ -129,7 +129,7 @@ final class FinalDeletion<W> {
     }
 
     private ExternalView readExternal(Sim sim) {
-        return ExternalView.ofReads(SimInternals.Unstable.external(sim), scenario.exclusions()::hasField);
+        return ExternalView.ofReads(SimInternals.external(sim), scenario.exclusions()::hasField);
     }
 
     /** Claims may stay, and their number depends on the specs that the operator has seen. */
@@ -179,7 +179,7 @@ final class FinalDeletion<W> {
             run.edit(sim, world, edit);
             sim.pass(Stage.SETTLED);
         }
-        ExternalSystems external = SimInternals.Unstable.external(sim);
+        ExternalSystems external = SimInternals.external(sim);
         Map<String, ExternalSystems.Answers> before = external.readAgain();
         ExternalView values = readExternal(sim);
         int writes = external.writes();

@@ -105,7 +105,7 @@ record RunResult(Optional<Failure> failure, Journal journal, Duration simulated,
             // finding the difference takes more runs, and only the logged run is reported
             failure = Optional.of(Failure.of(e, sink == null ? "" : difference.get(), run.lastChange()));
         }
-        Journal journal = SimInternals.Unstable.journal(sim);
+        Journal journal = SimInternals.journal(sim);
         try {
             sim.close();
         } catch (AssertionError e) {

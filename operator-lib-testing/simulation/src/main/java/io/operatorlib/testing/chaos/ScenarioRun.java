@@ -97,8 +97,7 @@ final class ScenarioRun<W> implements AutoCloseable {
                 if (before.size() == 1) {
                     rememberPasswords();
                 }
-                SimInternals.Unstable.noteFault(
-                        sim, (fault(step).lasting() ? Timeline.BEGINS : Timeline.DOES) + step.name());
+                SimInternals.noteFault(sim, (fault(step).lasting() ? Timeline.BEGINS : Timeline.DOES) + step.name());
                 ends.put(turn.step(), begin(sim, world, step, active));
                 if (fault(step).lasting()) {
                     active.add(step.name());
@@ -175,7 +174,7 @@ final class ScenarioRun<W> implements AutoCloseable {
                 .filter(step -> fault(step).lasting())
                 .reduce((earlier, later) -> later)
                 .ifPresent(step -> {
-                    SimInternals.Unstable.noteFault(sim, Timeline.BEGINS + step.name());
+                    SimInternals.noteFault(sim, Timeline.BEGINS + step.name());
                     Runnable end = begin(sim, Objects.requireNonNull(present), step, List.of());
                     deleteResources(
                             sim,
@@ -203,7 +202,7 @@ final class ScenarioRun<W> implements AutoCloseable {
                 compare(check, world);
             }
             if (scenario.wholeLife().isPresent()) {
-                SimInternals.Unstable.stages(sim).advance();
+                SimInternals.stages(sim).advance();
             }
             edit(sim, world, edit);
         }
@@ -344,7 +343,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         W world = scenario.begin(sim);
         present = world;
         if (scenario.wholeLife().isPresent()) {
-            polled = () -> PolledState.of(SimInternals.Unstable.external(sim), scenario.exclusions());
+            polled = () -> PolledState.of(SimInternals.external(sim), scenario.exclusions());
         }
         history = Optional.of(new SettingsHistory(scenario.cluster(world), scenario.exclusions()::has));
         OrphanCheck.in(sim, scenario.cluster(world));
@@ -372,8 +371,7 @@ final class ScenarioRun<W> implements AutoCloseable {
                 .map(request -> request.verb() + " " + request.qualifiedResource())
                 .distinct()
                 .toList();
-        boolean hasErrors =
-                !SimInternals.Unstable.journal(sim).errors().describe("").isEmpty();
+        boolean hasErrors = !SimInternals.journal(sim).errors().describe("").isEmpty();
         boolean neverWorked = !converged && !hasErrors && scenario.wholeLife().isEmpty();
         return (unmet.isEmpty() ? "" : "not true: " + String.join("; ", unmet) + "\n")
                 + ClusterDiagnosis.of(scenario.cluster(world), neverWorked)
@@ -410,7 +408,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         converge(sim, world);
         Stage.settle(sim, scenario.convergence());
         if (scenario.hasPeriodicWork() && scenario.wholeLife().isPresent()) {
-            SimInternals.Unstable.stages(sim).beginIdleTime();
+            SimInternals.stages(sim).beginIdleTime();
         } else if (scenario.hasPeriodicWork()) {
             sim.endInjectionHere(); // else faults would go on during the steady state
         }
@@ -429,13 +427,12 @@ final class ScenarioRun<W> implements AutoCloseable {
 
     /** Fails if every reconcile has thrown, unless the scenario has waited for what the operator made of that. */
     void requireAPlan(Sim sim) {
-        if (!awaited && SimInternals.Unstable.journal(sim).errors().hasEveryReconcileThrown()) {
+        if (!awaited && SimInternals.journal(sim).errors().hasEveryReconcileThrown()) {
             String message = "the operator achieved nothing: every reconcile threw an exception\n"
                     + "advice: if that is intended, expect the condition that reports it with ChaosScenario.eventually";
             throw new SimulationFailure(
                     Invariants.PROGRESS,
-                    String.join(
-                            "\n", SimInternals.Unstable.journal(sim).errors().addTo(message)),
+                    String.join("\n", SimInternals.journal(sim).errors().addTo(message)),
                     null);
         }
     }

@@ -27,7 +27,7 @@ public final class EscalationCheck {
 
     /** The first refusal and its cure, a line each. */
     public static Optional<String> describe(SimCluster cluster) {
-        return ApiServerInternals.findEscalation(cluster.server(), SimInternals.Unstable.operatorName(cluster))
+        return ApiServerInternals.findEscalation(cluster.server(), SimInternals.operatorName(cluster))
                 .map(refusal -> describeMistake(refusal) + "\n" + describeCure(refusal.exemption()));
     }
 

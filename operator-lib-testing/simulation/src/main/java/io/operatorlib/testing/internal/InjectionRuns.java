@@ -141,7 +141,7 @@ public final class InjectionRuns {
                 steps.get(),
                 Duration.ofNanos(virtualNanos.get()),
                 Duration.ofNanos(System.nanoTime() - begin));
-        FaultReport report = SimInternals.Unstable.createReport(results);
+        FaultReport report = SimInternals.createReport(results);
         UnreadReports.add(report);
         return report;
     }
@@ -166,8 +166,8 @@ public final class InjectionRuns {
         var threads = new SimThreads();
         var failure = play(threads, Optional.empty(), Map.of(), sim -> {
             moments.add(of.apply(sim));
-            faultFreeJournal = SimInternals.Unstable.journal(sim);
-            faultFreeStages = SimInternals.Unstable.stages(sim);
+            faultFreeJournal = SimInternals.journal(sim);
+            faultFreeStages = SimInternals.stages(sim);
         });
         if (failure.isPresent()) {
             var lines = new ArrayList<>(failure.get().lines().toList());
@@ -198,7 +198,7 @@ public final class InjectionRuns {
                     threads,
                     Optional.empty(),
                     faults,
-                    sim -> reached.addAll(SimInternals.Unstable.stages(sim).reached()));
+                    sim -> reached.addAll(SimInternals.stages(sim).reached()));
             if (failure.isEmpty()) {
                 passed.addAll(reached);
             }
@@ -280,7 +280,7 @@ public final class InjectionRuns {
                 .isPresent();
         var events = new ArrayList<String>();
         var sim = start.run(threads, seed, point, logged ? events::add : null);
-        SimInternals.Unstable.stages(sim).plan(shared);
+        SimInternals.stages(sim).plan(shared);
         @Nullable String failure = null;
         try {
             scenario.play(sim);
@@ -321,7 +321,7 @@ public final class InjectionRuns {
     }
 
     private String report(Sim sim, Optional<InjectionPoint> point, Throwable e) {
-        Journal journal = SimInternals.Unstable.journal(sim);
+        Journal journal = SimInternals.journal(sim);
         var lines = new ArrayList<String>();
         point.filter(one -> !(one instanceof BlindSpot))
                 .map(one -> journal.stepOf(one.number()))

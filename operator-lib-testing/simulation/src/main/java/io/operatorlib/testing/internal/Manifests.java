@@ -54,7 +54,7 @@ public final class Manifests {
         return objects;
     }
 
-    /** Gson accepts texts that mean something else in YAML, such as <code>{a:1}</code>, and tests rely on that. */
+    /** Gson accepts texts that mean something else in YAML, such as <code>{a:1}</code>, so JSON is tried first. */
     private static Optional<JsonObject> parseLenientJson(String text) {
         try {
             return JsonParser.parseString(text) instanceof JsonObject object && !object.has("items")

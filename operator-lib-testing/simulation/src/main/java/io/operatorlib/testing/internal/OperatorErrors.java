@@ -105,7 +105,9 @@ public final class OperatorErrors {
     /** Whether the operator has declared that a resource of this kind is ready although the rollout of this workload fails. */
     public boolean isReadyDespite(String kind, JsonObject workload) {
         var step = new StepName(
-                StepName.Type.APPLY, Json.text(workload, "kind"), Json.key(workload).name());
+                StepName.Type.APPLY,
+                Json.text(workload, "kind"),
+                Json.key(workload).name());
         var failure = new StepFailure(step, Outcome.Cause.OTHER, "RolloutFailed", "no pod is ready", /* alone= */ true);
         return harmless.getOrDefault(kind, failed -> false)
                 .test(ValueInternals.toOutcome(failure, SimScheduler.BEGINNING, 1));

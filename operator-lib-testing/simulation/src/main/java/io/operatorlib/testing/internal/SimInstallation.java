@@ -6,7 +6,6 @@ import io.kubernetes.client.openapi.models.V1Namespace;
 import io.operatorlib.OperatorInternals;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionInternals;
-import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
@@ -14,6 +13,7 @@ import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionReviews;
 import io.operatorlib.internal.webhook.AdmissionRules;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
@@ -100,8 +100,9 @@ public final class SimInstallation {
 
     private boolean isEdited(JsonObject review) {
         return operator.admission().stream()
-                .anyMatch(webhook -> AdmissionInternals.settingsOf(webhook).editor().isPresent()
-                        && webhook.kind().kind().equals(Json.text(review, "request", "kind", "kind")));
+                .anyMatch(webhook ->
+                        AdmissionInternals.settingsOf(webhook).editor().isPresent()
+                                && webhook.kind().kind().equals(Json.text(review, "request", "kind", "kind")));
     }
 
     private static JsonObject setDefaults(ApiServer server, JsonObject object) {

@@ -18,7 +18,7 @@ public final class UnreadReports {
 
     static void add(FaultReport report) {
         List<FaultReport> reports = OF_TEST.get();
-        if (reports != null && SimInternals.Unstable.hasUnreadFailures(report)) {
+        if (reports != null && SimInternals.hasUnreadFailures(report)) {
             reports.add(report);
         }
     }
@@ -34,9 +34,7 @@ public final class UnreadReports {
             OF_TEST.set(outer);
         }
         try {
-            reports.stream()
-                    .filter(SimInternals.Unstable::hasUnreadFailures)
-                    .forEach(FaultReport::orThrow);
+            reports.stream().filter(SimInternals::hasUnreadFailures).forEach(FaultReport::orThrow);
         } catch (SimulationFailure e) {
             throw new SimulationFailure(
                     e.invariant(),

@@ -81,8 +81,7 @@ class ChecksTest {
     @LargeOnly
     @TestFactory
     Stream<DynamicTest> theCorrectOperatorPassesAllRuns() {
-        return Checks.tests(
-                Topics.scenario(Bug.NONE).edit("shrink", Topics.TOPIC, "a", spec -> new Topics.Spec(1)));
+        return Checks.tests(Topics.scenario(Bug.NONE).edit("shrink", Topics.TOPIC, "a", spec -> new Topics.Spec(1)));
     }
 
     @LargeOnly
@@ -118,6 +117,11 @@ class ChecksTest {
 
         assertThat(Checks.tests(scenario).map(DynamicTest::getDisplayName))
                 .containsExactly(
+                        "lostValues",
+                        "ignoredFields",
+                        "immutableFields",
+                        "lostStatus",
+                        "missingReferences",
                         "lateReferences",
                         "deletedReferences",
                         "leftovers",
@@ -180,9 +184,7 @@ class ChecksTest {
                 });
         return ChaosScenario.ofOperator(
                         "copy",
-                        () -> Operator.named("copy")
-                                .crd(Crd.hub(Topics.TOPIC))
-                                .controller(controller))
+                        () -> Operator.named("copy").crd(Crd.hub(Topics.TOPIC)).controller(controller))
                 .given("""
                         apiVersion: v1
                         kind: ConfigMap

@@ -38,9 +38,7 @@ class DefaultSampleTest {
                             .apply(new V1ConfigMap()
                                     .metadata(seen.childMeta("client").labels(labels)));
                 });
-        return Operator.named("quotas")
-                .crd(Crd.hub(Topics.TOPIC))
-                .controller(controller);
+        return Operator.named("quotas").crd(Crd.hub(Topics.TOPIC)).controller(controller);
     }
 
     private static String summarize(CheckName check, Chaos settings) {
@@ -89,7 +87,6 @@ class DefaultSampleTest {
 
     @Test
     void aWrittenKindWithoutValidationIsNamed() {
-        assertThat(new CheckSuite<>(QUOTAS, Chaos.of(1)).listUnvalidated())
-                .containsExactly("resourcequotas");
+        assertThat(new CheckSuite<>(QUOTAS, Chaos.of(1)).listUnvalidated()).containsExactly("resourcequotas");
     }
 }

@@ -1,4 +1,4 @@
-/** What all parts of the API server use: JSON trees, object metadata and error replies. */
+/** What all parts of the API server use: JSON trees and object metadata. */
 @NullMarked
 package io.operatorlib.testing.apiserver.internal;
 

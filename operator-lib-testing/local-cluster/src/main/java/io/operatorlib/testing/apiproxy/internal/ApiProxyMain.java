@@ -96,7 +96,9 @@ public final class ApiProxyMain {
                             .equals(proxied.toAbsolutePath().normalize())) {
                 throw new IllegalArgumentException("--pod-kubeconfig needs a file of its own, not " + proxied);
             }
-            if (ProxyKubeconfigs.leadsThroughProxy(kubeconfig) && proxied.toFile().length() > 0 && !ProxyKubeconfigs.leadsThroughProxy(proxied)) {
+            if (ProxyKubeconfigs.leadsThroughProxy(kubeconfig)
+                    && proxied.toFile().length() > 0
+                    && !ProxyKubeconfigs.leadsThroughProxy(proxied)) {
                 throw new IllegalArgumentException(kubeconfig + " was written by a proxy, and " + proxied
                         + " would be overwritten: give the cluster's kubeconfig first");
             }

@@ -24,7 +24,7 @@ public final class ExposureCheck {
      * @param excluded is asked with the resource in the place of an object's kind
      */
     public static void in(Sim sim, SimCluster cluster, Predicate<Field> excluded) {
-        GeneratedValues values = SimInternals.Unstable.journal(sim).generated();
+        GeneratedValues values = SimInternals.journal(sim).generated();
         var violations = new ArrayList<String>();
         values.observeCopies(object -> {
             ObjectId id = identify(cluster, object);

@@ -166,7 +166,7 @@ public final class ExternalDrift {
             return;
         }
         stage.sim.pass(stage.scenario.convergence());
-        Journal journal = SimInternals.Unstable.journal(stage.sim);
+        Journal journal = SimInternals.journal(stage.sim);
         int actions = journal.actions().size();
         stage.sim.pass(stage.external().untilAllPolledAgain().plus(stage.scenario.convergence()));
         boolean rests = journal.actions().size() == actions;

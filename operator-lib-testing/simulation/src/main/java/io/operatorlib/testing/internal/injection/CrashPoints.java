@@ -54,7 +54,7 @@ public final class CrashPoints {
         int pairs = Integer.getInteger(PAIRS, 0);
         return pairs > 0
                 ? pairsOf(name, seed, every, pairs, scenario)
-                : SimInternals.Unstable.createRuns(name, seed, every, scenario)
+                : SimInternals.createRuns(name, seed, every, scenario)
                         .enumerate("effects", CrashPoint.Moment.values().length, CrashPoints::points);
     }
 
@@ -68,7 +68,7 @@ public final class CrashPoints {
         if (InjectionRuns.isSelectedByProperty() || Integer.getInteger(PAIRS, 0) > 0) {
             return of(name, seed, every, scenario);
         }
-        return SimInternals.Unstable.createRuns(name, seed, every, scenario)
+        return SimInternals.createRuns(name, seed, every, scenario)
                 .enumerate("effects", CrashPoint.Moment.values().length, faultFree -> oneWayEach(faultFree, every));
     }
 
@@ -86,7 +86,7 @@ public final class CrashPoints {
     /** Injects faults at every n-th effect, each together with a second one at each of the following effects. */
     static FaultReport pairsOf(String name, long seed, int every, int following, Scenario scenario) {
         int moments = CrashPoint.Moment.values().length;
-        return SimInternals.Unstable.createRuns(name, seed, every, scenario)
+        return SimInternals.createRuns(name, seed, every, scenario)
                 .enumerate("effects", moments * moments * following, faultFree -> pairs(faultFree, following));
     }
 
@@ -105,8 +105,8 @@ public final class CrashPoints {
 
     private static InjectionRuns.Moments points(Sim faultFree) {
         var points = new ArrayList<InjectionPoint>();
-        List<String> effects = SimInternals.Unstable.effects(faultFree).untilEnd();
-        int before = SimInternals.Unstable.effects(faultFree).before();
+        List<String> effects = SimInternals.effects(faultFree).untilEnd();
+        int before = SimInternals.effects(faultFree).before();
         for (int effect = before + 1; effect <= effects.size(); effect++) {
             for (var moment : CrashPoint.Moment.values()) {
                 points.add(new CrashPoint(effect, moment, points.size() % 2 == 0 ? Duration.ZERO : DELAY));

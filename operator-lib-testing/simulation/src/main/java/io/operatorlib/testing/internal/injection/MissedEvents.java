@@ -47,7 +47,7 @@ public final class MissedEvents {
      * @param name the scenario's name in the report and in replay commands
      */
     public static FaultReport sample(String name, long seed, int every, Scenario scenario) {
-        return SimInternals.Unstable.createRuns(name, seed, every, scenario)
+        return SimInternals.createRuns(name, seed, every, scenario)
                 .enumerate(
                         "events", 1, faultFree -> points(faultFree, event -> List.of(WAYS.get(event % WAYS.size()))));
     }
@@ -58,21 +58,21 @@ public final class MissedEvents {
      * @param name the scenario's name in the report and in replay commands
      */
     public static FaultReport of(String name, long seed, int every, Scenario scenario) {
-        return SimInternals.Unstable.createRuns(name, seed, every, scenario)
+        return SimInternals.createRuns(name, seed, every, scenario)
                 .enumerate("events", WAYS.size(), faultFree -> points(faultFree, event -> WAYS));
     }
 
     /** Misses events all over the run, with at most that many faults. */
     public static FaultReport spread(String name, int most, Scenario scenario) {
-        return SimInternals.Unstable.createRuns(name, 1, 1, scenario)
+        return SimInternals.createRuns(name, 1, 1, scenario)
                 .enumerate("events", WAYS.size(), most, faultFree -> points(faultFree, any -> WAYS));
     }
 
     private static InjectionRuns.Moments points(Sim faultFree, IntFunction<List<BlindSpot.Way>> ways) {
         var points = new ArrayList<InjectionPoint>();
-        List<String> events = SimInternals.Unstable.watchEvents(faultFree).untilEnd();
-        int before = SimInternals.Unstable.watchEvents(faultFree).before();
-        int beforeDeletion = Math.min(SimInternals.Unstable.stages(faultFree).eventsBeforeLastStage(), events.size());
+        List<String> events = SimInternals.watchEvents(faultFree).untilEnd();
+        int before = SimInternals.watchEvents(faultFree).before();
+        int beforeDeletion = Math.min(SimInternals.stages(faultFree).eventsBeforeLastStage(), events.size());
         for (int event = before + 1; event <= events.size(); event++) {
             // the final deletion would hide what a stale restart has damaged
             int last = event <= beforeDeletion ? beforeDeletion : events.size();

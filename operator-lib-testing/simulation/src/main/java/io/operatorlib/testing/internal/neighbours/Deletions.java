@@ -66,7 +66,7 @@ public final class Deletions {
     private static void deleteEarly(Stage stage, int effect, Survey survey) {
         stage.leaveScenario();
         stage.sim.pass(Stage.STARTUP);
-        Journal journal = SimInternals.Unstable.journal(stage.sim);
+        Journal journal = SimInternals.journal(stage.sim);
         int awaited = journal.size() + effect;
         stage.beginSetup();
         if (journal.size() >= awaited) {

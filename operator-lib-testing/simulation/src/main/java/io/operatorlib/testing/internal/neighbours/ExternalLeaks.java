@@ -30,7 +30,7 @@ final class ExternalLeaks {
         this.stage = stage;
         this.edits = edits;
         this.resources = stage.history.resources();
-        this.journal = SimInternals.Unstable.journal(stage.sim);
+        this.journal = SimInternals.journal(stage.sim);
         this.before = journal.listCalls();
         this.hasFinalizer = resources.stream()
                 .flatMap(id -> stage.history.get(id).stream())

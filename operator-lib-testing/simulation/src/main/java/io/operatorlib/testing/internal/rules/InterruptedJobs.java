@@ -243,7 +243,7 @@ public final class InterruptedJobs {
                 && Phase.of(stage)
                         .findNewReports(usual)
                         .allMatch(report -> report.type().equals("Reconciled"))
-                && !SimInternals.Unstable.journal(stage.sim).errors().isReadyDespite(kind, job);
+                && !SimInternals.journal(stage.sim).errors().isReadyDespite(kind, job);
     }
 
     private void awaitRecovery(String cause) {

@@ -18,8 +18,7 @@ public final class LostValues {
     }
 
     private static Stream<Violation> check(Stage stage) {
-        return SimInternals.Unstable.journal(stage.sim).errors().listDropped().stream()
-                .map(LostValues::describe);
+        return SimInternals.journal(stage.sim).errors().listDropped().stream().map(LostValues::describe);
     }
 
     private static Violation describe(DroppedValues.Dropped dropped) {

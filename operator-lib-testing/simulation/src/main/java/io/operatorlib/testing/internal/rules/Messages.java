@@ -2,8 +2,8 @@ package io.operatorlib.testing.internal.rules;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.formats.RememberedValues;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
 import io.operatorlib.testing.internal.trials.Stage;

@@ -33,7 +33,7 @@ record Reaction(
     /** Begins to record, and returns a function that gives the reaction so far. */
     static Supplier<Reaction> record(Stage stage) {
         Phase before = Phase.of(stage);
-        Journal journal = SimInternals.Unstable.journal(stage.sim);
+        Journal journal = SimInternals.journal(stage.sim);
         int actions = journal.actions().size();
         List<String> refused = journal.errors().listImmutable();
         var changes = new ArrayList<History.Change>();

@@ -20,7 +20,7 @@ public final class RepeatedEdits {
     }
 
     private static Stream<Violation> check(Stage stage) {
-        return SimInternals.Unstable.secondEdits(stage.cluster).listChangedAgain().entrySet().stream()
+        return SimInternals.secondEdits(stage.cluster).listChangedAgain().entrySet().stream()
                 .map(
                         found -> new Violation(
                                 found.getKey(),

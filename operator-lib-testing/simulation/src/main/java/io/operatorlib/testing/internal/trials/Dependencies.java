@@ -65,7 +65,7 @@ public record Dependencies(
         }
 
         private int countEffects() {
-            return SimInternals.Unstable.journal(stage.sim).size();
+            return SimInternals.journal(stage.sim).size();
         }
 
         void endPhase() {
@@ -92,9 +92,9 @@ public record Dependencies(
                     stage.external().wasAsked(),
                     !stage.external().polled().isEmpty(),
                     stage.external().slowObjects().wereUsed(),
-                    SimInternals.Unstable.secondEdits(stage.cluster).wereTried(),
+                    SimInternals.secondEdits(stage.cluster).wereTried(),
                     effectsOfSetup,
-                    SimInternals.Unstable.conversions(stage.cluster));
+                    SimInternals.conversions(stage.cluster));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.Sim;

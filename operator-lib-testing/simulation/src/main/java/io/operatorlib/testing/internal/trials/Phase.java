@@ -2,8 +2,8 @@ package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.fields.FieldTakeover;
-import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.formats.RememberedValues;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimInternals;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +78,7 @@ public record Phase(
                 .filter(id -> !Json.text(history.get(id).orElseThrow(), "status", "phase")
                         .matches("Succeeded|Failed"))
                 .toList();
-        boolean threw = SimInternals.Unstable.journal(stage.sim).errors().hasException();
+        boolean threw = SimInternals.journal(stage.sim).errors().hasException();
         Optional<String> failure = listReports(resources)
                 .filter(report -> threw && report.type.equals("Reconciled") && report.status.equals("False"))
                 .map(Report::toString)

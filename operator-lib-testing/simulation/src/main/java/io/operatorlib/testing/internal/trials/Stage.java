@@ -179,7 +179,7 @@ public final class Stage {
     }
 
     private static void awaitSlowObjects(Sim sim, Duration end) {
-        SlowObjects objects = SimInternals.Unstable.external(sim).slowObjects();
+        SlowObjects objects = SimInternals.external(sim).slowObjects();
         while (!objects.untilIdleFor(SETTLED).isZero() && sim.elapsed().compareTo(end) < 0) {
             sim.pass(objects.untilIdleFor(SETTLED));
         }
@@ -304,7 +304,7 @@ public final class Stage {
 
     /** Waits until the operator has changed nothing for some time. It may still send requests that are refused. */
     public void awaitRest(Duration time) {
-        Journal journal = SimInternals.Unstable.journal(sim);
+        Journal journal = SimInternals.journal(sim);
         int effects = journal.size();
         Duration begin = sim.elapsed();
         Duration end = begin.plus(scenario.convergence());
@@ -398,7 +398,7 @@ public final class Stage {
     }
 
     public ExternalSystems external() {
-        return SimInternals.Unstable.external(sim);
+        return SimInternals.external(sim);
     }
 
     /** Deletes resources, and waits until they are gone. */

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 public record Work(List<ObjectKey> created, List<String> calls) {
     /** The work since the beginning of a run. */
     public static Work of(Stage stage) {
-        List<String> calls = SimInternals.Unstable.journal(stage.sim).listCalls();
+        List<String> calls = SimInternals.journal(stage.sim).listCalls();
         return new Work(
                 stage.history.created().stream()
                         .filter(id -> !stage.scenario.ignoresObject(id.resource(), id.name()))

@@ -97,8 +97,7 @@ final class StandIns {
         JsonObject review = Json.parse(text);
         JsonElement request = review.remove("request");
         JsonObject secret = Json.object(request, "object");
-        boolean byOperator =
-                Json.text(request, "userInfo", "username").equals(SimInternals.Unstable.operatorName(cluster));
+        boolean byOperator = Json.text(request, "userInfo", "username").equals(SimInternals.operatorName(cluster));
         List<String> generated = generatedKeys(secret);
         var patch = new JsonArray();
         for (String key : Json.object(secret, "data").keySet()) {

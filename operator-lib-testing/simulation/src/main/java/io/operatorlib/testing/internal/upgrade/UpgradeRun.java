@@ -85,7 +85,7 @@ public final class UpgradeRun {
     }
 
     private void setUp(StandIns standIns) {
-        SimInternals.Unstable.trace(cluster, this::trace);
+        SimInternals.trace(cluster, this::trace);
         ApiServerInternals.deriveUids(cluster.server(), true);
         standIns.install();
         try {
@@ -134,7 +134,7 @@ public final class UpgradeRun {
         Map<String, String> values = StandIns.values(record.objects());
         var standIns = new StandIns(cluster, place -> StandIns.isStandIn(values.getOrDefault(place, "")));
         // the given objects are replaced, and a field that today's CRD has lost is reported as a refusal
-        SimInternals.Unstable.dropUnknownFields(cluster);
+        SimInternals.dropUnknownFields(cluster);
         setUp(standIns);
         standIns.stop();
         List<JsonObject> fresh = state.objects();
@@ -180,10 +180,10 @@ public final class UpgradeRun {
         ApiServerInternals.deriveUids(cluster.server(), false);
         sim.crash(NOTICED.multipliedBy(2));
         // simulated controllers must not act while they know only a part of the new objects
-        SimInternals.Unstable.refuseProgramWrites(cluster, true);
+        SimInternals.refuseProgramWrites(cluster, true);
         state.load(record.objects());
         sim.pass(NOTICED);
-        SimInternals.Unstable.refuseProgramWrites(cluster, false);
+        SimInternals.refuseProgramWrites(cluster, false);
         outcomes.clear();
     }
 

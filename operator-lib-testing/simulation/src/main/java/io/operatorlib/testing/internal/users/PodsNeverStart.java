@@ -113,7 +113,7 @@ public final class PodsNeverStart {
 
     private boolean isOptional(JsonObject workload, ObjectKey owner) {
         String kind = Json.text(stage.history.get(owner).orElseThrow(), "kind");
-        return SimInternals.Unstable.journal(stage.sim).errors().isReadyDespite(kind, workload);
+        return SimInternals.journal(stage.sim).errors().isReadyDespite(kind, workload);
     }
 
     private void revert(Phase before, String edit, ObjectKey resource) {

@@ -44,8 +44,7 @@ final class Admission {
     static final Admission NONE = new Admission(Optional.empty());
 
     /** The request, and what is needed to ask about it. */
-    private record Request(
-            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {}
+    private record Request(Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {}
 
     private final Optional<Request> request;
     private final List<String> warnings = new ArrayList<>();
@@ -55,8 +54,7 @@ final class Admission {
     }
 
     /** The admission of a request: {@link #NONE} where the cluster has no webhooks, or they must not be asked. */
-    static Admission of(
-            Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {
+    static Admission of(Store store, Supplier<Webhooks> client, Caller caller, Call call, ServedKind kind) {
         boolean any = store.any(MUTATING + GROUP, "") || store.any(VALIDATING + GROUP, "");
         boolean asked = call.mutating() && any && !kind.group().equals(GROUP.substring(1));
         return asked ? new Admission(Optional.of(new Request(store, client, caller, call, kind))) : NONE;
@@ -87,10 +85,7 @@ final class Admission {
                     if (!changed.equals(now)) {
                         outdated.or(called);
                     }
-                    called.set(
-                            i,
-                            Json.string(webhook, "reinvocationPolicy")
-                                            .equals("IfNeeded"));
+                    called.set(i, Json.string(webhook, "reinvocationPolicy").equals("IfNeeded"));
                     now = changed;
                 }
             }

@@ -70,8 +70,7 @@ final class Writes {
 
     /** Creates an object that was parsed from a request. */
     Reply create(ServedKind kind, String namespace, JsonObject sent, Options options, Managers.Writer writer) {
-        JsonObject complete = kind.rules()
-                .defaulted(BodyParser.inNamespace(kind, sent, namespace));
+        JsonObject complete = kind.rules().defaulted(BodyParser.inNamespace(kind, sent, namespace));
         // the writer does not own what a webhook adds
         JsonObject placed =
                 admission.mutated(ownership.track(kind, new JsonObject(), complete, writer), new JsonObject());

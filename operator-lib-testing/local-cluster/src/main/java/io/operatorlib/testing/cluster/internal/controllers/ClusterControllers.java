@@ -97,8 +97,12 @@ public final class ClusterControllers {
     }
 
     private static Operator withStorage(Operator operator, Surroundings around) {
-        return operator.controller(new Claims(around.provisioner(), around.volumes()).controller().workers(WORKERS))
-                .controller(new PersistentVolumes(around.provisioner(), around.deleter()).controller().workers(WORKERS));
+        return operator.controller(new Claims(around.provisioner(), around.volumes())
+                        .controller()
+                        .workers(WORKERS))
+                .controller(new PersistentVolumes(around.provisioner(), around.deleter())
+                        .controller()
+                        .workers(WORKERS));
     }
 
     /** Starts only what tells how many pods may be evicted. */

@@ -35,7 +35,10 @@ final class CronJobs {
 
     Controller<V1CronJobSpec, V1CronJobStatus> controller() {
         Kind<V1CronJobSpec, V1CronJobStatus> kind = Kind.builtIn(V1CronJob.class);
-        return Controller.of(kind).owns(V1Job.class).whileDeleted(CronJobs::reconcile).reconcile(CronJobs::reconcile);
+        return Controller.of(kind)
+                .owns(V1Job.class)
+                .whileDeleted(CronJobs::reconcile)
+                .reconcile(CronJobs::reconcile);
     }
 
     static Plan<V1CronJobStatus> reconcile(Observed<V1CronJobSpec, V1CronJobStatus> seen) {

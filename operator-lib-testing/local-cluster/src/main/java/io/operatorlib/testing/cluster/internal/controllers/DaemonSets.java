@@ -34,7 +34,8 @@ final class DaemonSets {
         return Controller.of(kind)
                 .owns(V1Pod.class)
                 .watches(V1Node.class, (set, node) -> true)
-                .whileDeleted(this::reconcile).reconcile(this::reconcile);
+                .whileDeleted(this::reconcile)
+                .reconcile(this::reconcile);
     }
 
     /** For a simulation, which has no nodes: each DaemonSet gets one pod, which is on no node. */

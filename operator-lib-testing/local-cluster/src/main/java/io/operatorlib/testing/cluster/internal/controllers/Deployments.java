@@ -51,7 +51,8 @@ final class Deployments {
                         V1Pod.class,
                         (deployment, pod) -> deployment.meta().namespace().equals(Pods.namespace(pod))
                                 && Pods.selected(deployment.spec().getSelector(), pod))
-                .whileDeleted(this::reconcile).reconcile(this::reconcile);
+                .whileDeleted(this::reconcile)
+                .reconcile(this::reconcile);
     }
 
     Plan<V1DeploymentStatus> reconcile(Observed<V1DeploymentSpec, V1DeploymentStatus> seen) {

@@ -47,7 +47,10 @@ final class Jobs {
 
     Controller<V1JobSpec, V1JobStatus> controller() {
         Kind<V1JobSpec, V1JobStatus> kind = Kind.builtIn(V1Job.class);
-        return Controller.of(kind).owns(V1Pod.class).whileDeleted(this::reconcile).reconcile(this::reconcile);
+        return Controller.of(kind)
+                .owns(V1Pod.class)
+                .whileDeleted(this::reconcile)
+                .reconcile(this::reconcile);
     }
 
     Plan<V1JobStatus> reconcile(Observed<V1JobSpec, V1JobStatus> seen) {

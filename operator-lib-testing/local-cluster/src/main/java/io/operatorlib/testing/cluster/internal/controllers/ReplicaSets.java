@@ -27,7 +27,10 @@ final class ReplicaSets {
 
     static Controller<V1ReplicaSetSpec, V1ReplicaSetStatus> controller() {
         Kind<V1ReplicaSetSpec, V1ReplicaSetStatus> kind = Kind.builtIn(V1ReplicaSet.class);
-        return Controller.of(kind).owns(V1Pod.class).whileDeleted(ReplicaSets::reconcile).reconcile(ReplicaSets::reconcile);
+        return Controller.of(kind)
+                .owns(V1Pod.class)
+                .whileDeleted(ReplicaSets::reconcile)
+                .reconcile(ReplicaSets::reconcile);
     }
 
     static Plan<V1ReplicaSetStatus> reconcile(Observed<V1ReplicaSetSpec, V1ReplicaSetStatus> seen) {

@@ -51,8 +51,7 @@ final class ServiceEndpoints {
 
     static Plan<V1ServiceStatus> reconcile(Observed<V1ServiceSpec, V1ServiceStatus> seen) {
         Plan<V1ServiceStatus> plan = Plan.withoutStatus();
-        if (seen.spec().getSelector() == null
-                || seen.spec().getSelector().isEmpty()) {
+        if (seen.spec().getSelector() == null || seen.spec().getSelector().isEmpty()) {
             return plan;
         }
         boolean unready = Boolean.TRUE.equals(seen.spec().getPublishNotReadyAddresses());

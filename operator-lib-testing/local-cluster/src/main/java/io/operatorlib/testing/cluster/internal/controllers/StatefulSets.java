@@ -54,7 +54,8 @@ final class StatefulSets {
                                         .namespace()
                                         .equals(claim.getMetadata().getNamespace())
                                 && StatefulPods.isClaimOf(set.meta().name(), set.spec(), claim))
-                .whileDeleted(this::reconcile).reconcile(this::reconcile);
+                .whileDeleted(this::reconcile)
+                .reconcile(this::reconcile);
     }
 
     Plan<V1StatefulSetStatus> reconcile(Observed<V1StatefulSetSpec, V1StatefulSetStatus> seen) {

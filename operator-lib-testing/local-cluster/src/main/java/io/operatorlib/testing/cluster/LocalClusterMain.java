@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 
 /**
  * The local cluster as a program. It prints how kubectl reaches it, runs until Ctrl-C or SIGTERM, and
- * leaves neither a process nor a file behind. Besides the images in its arguments it has {@link Busybox}.
+ * leaves neither a process nor a file behind. Besides the images in its arguments it has {@code busybox}.
  *
  * <p>On a machine that cannot isolate pods, it says so and simulates that image. Containers of the programs in its
  * arguments do not start there.

@@ -13,9 +13,9 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.cluster.SimulatedStorage;
-import io.operatorlib.testing.cluster.internal.controllers.ClusterControllers;
-import io.operatorlib.testing.cluster.internal.kubelet.Kubelet;
-import io.operatorlib.testing.cluster.internal.kubelet.KubeletSettings;
+import io.operatorlib.testing.cluster.controllers.ClusterControllers;
+import io.operatorlib.testing.cluster.kubelet.Kubelet;
+import io.operatorlib.testing.cluster.kubelet.KubeletSettings;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.operatorlib.quickstart;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.LocalClusterOptions;
-import io.operatorlib.testing.cluster.internal.runtime.AddressPool;
+import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.internal.process.Subprocess;

@@ -4,7 +4,7 @@ import io.operatorlib.KubeApis;
 import io.operatorlib.internal.Termination;
 import io.operatorlib.testing.cluster.LocalCluster;
 import io.operatorlib.testing.cluster.internal.process.Folders;
-import io.operatorlib.testing.cluster.internal.runtime.AddressPool;
+import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.internal.local.CommandLines;
 import io.operatorlib.testing.internal.local.ShellWords;
 import io.operatorlib.testing.internal.story.Teller;

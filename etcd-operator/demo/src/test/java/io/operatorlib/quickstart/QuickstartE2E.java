@@ -3,7 +3,7 @@ package io.operatorlib.quickstart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.KubeApis;
-import io.operatorlib.testing.cluster.internal.runtime.AddressPool;
+import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.cluster.internal.controllers.ClusterControllers;
+import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.testing.Sim;
-import io.operatorlib.testing.cluster.internal.runtime.AddressPool;
+import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;

@@ -64,18 +64,18 @@ class TestingLayersTest {
                 independent("io.operatorlib.testing.apiproxy..", CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
                         .because("a proxy works in front of any API server"),
                 independent(
-                                "io.operatorlib.testing.cluster.internal.(kubelet|runtime)",
+                                "io.operatorlib.testing.cluster.kubelet..",
                                 CORE,
                                 HTTP,
                                 PROCESS,
                                 SIMULATION)
                         .because("a kubelet is a client of any API server, on any runtime"),
                 independent(
-                                "io.operatorlib.testing.cluster.internal.controllers",
+                                "io.operatorlib.testing.cluster.controllers..",
                                 CORE,
                                 HTTP,
                                 PROCESS,
-                                "io.operatorlib.testing.cluster.internal.(kubelet|runtime)",
+                                "io.operatorlib.testing.cluster.kubelet..",
                                 SIMULATION)
                         .because("controllers are clients of any API server"),
                 independent(PROCESS, HTTP, "io.operatorlib.testing.cluster", SIMULATION)

@@ -1,8 +1,8 @@
 package io.operatorlib.postgres.sim;
 
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.cluster.internal.controllers.ClusterControllers;
-import io.operatorlib.testing.cluster.internal.runtime.ModelContainers;
+import io.operatorlib.testing.cluster.controllers.ClusterControllers;
+import io.operatorlib.testing.cluster.kubelet.ModelContainers;
 import java.nio.file.Path;
 import java.util.List;
 

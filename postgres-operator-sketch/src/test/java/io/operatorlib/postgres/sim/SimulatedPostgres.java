@@ -7,8 +7,8 @@ import io.operatorlib.postgres.Operators;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedStorage;
-import io.operatorlib.testing.cluster.internal.kubelet.Kubelet;
-import io.operatorlib.testing.cluster.internal.kubelet.KubeletSettings;
+import io.operatorlib.testing.cluster.kubelet.Kubelet;
+import io.operatorlib.testing.cluster.kubelet.KubeletSettings;
 import java.util.List;
 import java.util.Optional;
 

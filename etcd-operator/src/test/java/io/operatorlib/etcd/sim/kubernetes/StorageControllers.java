@@ -4,7 +4,7 @@ import io.operatorlib.etcd.model.ModelContainerRuntime;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
-import io.operatorlib.testing.cluster.internal.controllers.ClusterControllers;
+import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

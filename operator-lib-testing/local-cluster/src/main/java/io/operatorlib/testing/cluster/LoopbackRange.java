@@ -1,6 +1,6 @@
 package io.operatorlib.testing.cluster;
 
-import io.operatorlib.testing.cluster.internal.runtime.AddressPool;
+import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.internal.local.NoIsolationException;
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.operatorlib.testing.cluster;
 
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.cluster.internal.controllers.ClusterControllers;
+import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import java.nio.file.Path;
 
 /**

@@ -1,10 +1,10 @@
 package io.operatorlib.testing.cluster;
 
 import com.sun.net.httpserver.HttpServer;
-import io.operatorlib.testing.cluster.internal.runtime.Container;
-import io.operatorlib.testing.cluster.internal.runtime.ContainerException;
-import io.operatorlib.testing.cluster.internal.runtime.Sandbox;
-import io.operatorlib.testing.cluster.internal.runtime.Volume;
+import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.cluster.kubelet.ContainerException;
+import io.operatorlib.testing.cluster.kubelet.Sandbox;
+import io.operatorlib.testing.cluster.kubelet.Volume;
 import io.operatorlib.testing.internal.local.FileServer;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package io.operatorlib.testing.cluster;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.SimInternals;
-import io.operatorlib.testing.cluster.internal.controllers.ClusterControllers;
+import io.operatorlib.testing.cluster.controllers.ClusterControllers;
 import java.util.function.Predicate;
 
 /**

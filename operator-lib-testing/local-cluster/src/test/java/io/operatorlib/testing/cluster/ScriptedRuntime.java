@@ -1,12 +1,12 @@
 package io.operatorlib.testing.cluster;
 
 import io.operatorlib.testing.Sim;
-import io.operatorlib.testing.cluster.internal.runtime.Container;
-import io.operatorlib.testing.cluster.internal.runtime.ContainerRuntime;
-import io.operatorlib.testing.cluster.internal.runtime.HostEntry;
-import io.operatorlib.testing.cluster.internal.runtime.ProbeAction;
-import io.operatorlib.testing.cluster.internal.runtime.Sandbox;
-import io.operatorlib.testing.cluster.internal.runtime.Volume;
+import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.cluster.kubelet.ContainerRuntime;
+import io.operatorlib.testing.cluster.kubelet.HostEntry;
+import io.operatorlib.testing.cluster.kubelet.ProbeAction;
+import io.operatorlib.testing.cluster.kubelet.Sandbox;
+import io.operatorlib.testing.cluster.kubelet.Volume;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

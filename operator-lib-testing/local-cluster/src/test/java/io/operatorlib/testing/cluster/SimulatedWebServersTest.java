@@ -3,10 +3,10 @@ package io.operatorlib.testing.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.operatorlib.testing.cluster.internal.runtime.Container;
-import io.operatorlib.testing.cluster.internal.runtime.ContainerException;
-import io.operatorlib.testing.cluster.internal.runtime.Sandbox;
-import io.operatorlib.testing.cluster.internal.runtime.Volume;
+import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.cluster.kubelet.ContainerException;
+import io.operatorlib.testing.cluster.kubelet.Sandbox;
+import io.operatorlib.testing.cluster.kubelet.Volume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.operatorlib.crashtest.internal.isolation;
 
-import io.operatorlib.testing.cluster.internal.runtime.Volume;
+import io.operatorlib.testing.cluster.kubelet.Volume;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;

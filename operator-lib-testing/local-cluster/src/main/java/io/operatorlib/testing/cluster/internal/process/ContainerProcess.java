@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster.internal.process;
 
-import io.operatorlib.testing.cluster.internal.runtime.Container;
-import io.operatorlib.testing.cluster.internal.runtime.ContainerRuntime.Running;
+import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.cluster.kubelet.ContainerRuntime.Running;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.operatorlib.testing.cluster.internal.process;
 
-import io.operatorlib.testing.cluster.internal.runtime.ContainerRuntime.Exit;
+import io.operatorlib.testing.cluster.kubelet.ContainerRuntime.Exit;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster.internal.process;
 
-import io.operatorlib.testing.cluster.internal.runtime.AddressPool;
-import io.operatorlib.testing.cluster.internal.runtime.HostEntry;
+import io.operatorlib.testing.cluster.kubelet.AddressPool;
+import io.operatorlib.testing.cluster.kubelet.HostEntry;
 import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

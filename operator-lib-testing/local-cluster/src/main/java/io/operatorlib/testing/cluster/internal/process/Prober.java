@@ -1,7 +1,7 @@
 package io.operatorlib.testing.cluster.internal.process;
 
-import io.operatorlib.testing.cluster.internal.runtime.ContainerRuntime.ProbeResult;
-import io.operatorlib.testing.cluster.internal.runtime.ProbeAction;
+import io.operatorlib.testing.cluster.kubelet.ContainerRuntime.ProbeResult;
+import io.operatorlib.testing.cluster.kubelet.ProbeAction;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;

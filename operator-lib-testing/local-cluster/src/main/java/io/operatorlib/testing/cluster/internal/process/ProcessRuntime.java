@@ -1,11 +1,11 @@
 package io.operatorlib.testing.cluster.internal.process;
 
-import io.operatorlib.testing.cluster.internal.runtime.Container;
-import io.operatorlib.testing.cluster.internal.runtime.ContainerException;
-import io.operatorlib.testing.cluster.internal.runtime.ContainerRuntime;
-import io.operatorlib.testing.cluster.internal.runtime.HostEntry;
-import io.operatorlib.testing.cluster.internal.runtime.ProbeAction;
-import io.operatorlib.testing.cluster.internal.runtime.Sandbox;
+import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.cluster.kubelet.ContainerException;
+import io.operatorlib.testing.cluster.kubelet.ContainerRuntime;
+import io.operatorlib.testing.cluster.kubelet.HostEntry;
+import io.operatorlib.testing.cluster.kubelet.ProbeAction;
+import io.operatorlib.testing.cluster.kubelet.Sandbox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import io.operatorlib.testing.internal.process.Subprocess;

@@ -2,7 +2,7 @@ package io.operatorlib.testing.cluster.internal.process;
 
 import static io.operatorlib.testing.internal.local.ShellWords.quote;
 
-import io.operatorlib.testing.cluster.internal.runtime.Container;
+import io.operatorlib.testing.cluster.kubelet.Container;
 import io.operatorlib.testing.internal.local.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;

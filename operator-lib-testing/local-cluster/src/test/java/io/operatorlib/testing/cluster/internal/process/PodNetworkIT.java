@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.cluster.internal.runtime.Container;
-import io.operatorlib.testing.cluster.internal.runtime.HostEntry;
-import io.operatorlib.testing.cluster.internal.runtime.Sandbox;
+import io.operatorlib.testing.cluster.kubelet.Container;
+import io.operatorlib.testing.cluster.kubelet.HostEntry;
+import io.operatorlib.testing.cluster.kubelet.Sandbox;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
 import java.io.IOException;

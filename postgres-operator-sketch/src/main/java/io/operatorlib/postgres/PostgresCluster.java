@@ -33,7 +33,7 @@ public final class PostgresCluster {
     public static final Kind<AlphaSpec, PostgresStatus> V1ALPHA1 =
             Kind.of(GROUP, "v1alpha1", "PostgresCluster", AlphaSpec.class, PostgresStatus.class);
 
-    static final Conversion<ClusterSpec, PostgresStatus> CONVERSION =
+    public static final Conversion<ClusterSpec, PostgresStatus> CONVERSION =
             Conversion.hub(KIND).spoke(V1ALPHA1, PostgresCluster::toHub, PostgresCluster::fromHub);
     // endregion
 

@@ -3,9 +3,6 @@ package io.operatorlib.postgres;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Operator;
 import io.operatorlib.crd.ConversionWebhook;
-import io.operatorlib.internal.webhook.ConversionReviews;
-import io.operatorlib.testing.apiserver.Webhooks;
-import java.util.List;
 import java.util.function.Function;
 
 /** The operator as {@link PostgresOperator#main} builds it, with tokens, for the tests of other packages. */
@@ -32,11 +29,5 @@ public final class Operators {
                 .crd(PostgresCluster.CRD.convertedBy(ConversionWebhook.url("https://webhook.invalid/convert")))
                 .controller(PostgresOperator.controller(poller(instances)))
                 .options(ControllerOptions.of(PostgresCluster.KIND).expectsFailedPolls());
-    }
-
-    /** The conversion webhook. */
-    public static Webhooks webhooks() {
-        var reviews = ConversionReviews.of(List.of(PostgresCluster.CONVERSION));
-        return (config, review) -> reviews.answer(review);
     }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.webhook.ConversionReviews;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.postgres.Operators;
+import io.operatorlib.postgres.PostgresCluster;
 import io.operatorlib.postgres.PostgresOperator;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.ApiFault;
@@ -109,7 +111,8 @@ final class TestCluster {
     /** A cluster whose API server converts between the versions of the resource. */
     static TestCluster converting(Sim sim, InstallManifestRbac role) {
         return new TestCluster(sim, role, (cluster, instances) -> {
-            cluster.server().webhooks(Operators.webhooks());
+            var reviews = ConversionReviews.of(List.of(PostgresCluster.CONVERSION));
+            cluster.server().webhooks((config, review) -> reviews.answer(review));
             cluster.operator(
                     ports -> Operators.withBothVersions(instances.asking(ports)).start(ports.environment()));
         });

@@ -150,11 +150,6 @@ final class EtcdArchitectureTest {
     private static final DescribedPredicate<JavaClass> SNAPSHOT_CONTENT =
             resideInAPackage(KeyHash.class.getPackageName());
 
-    /** The model of containers runs in the kit's kubelet, which is internal. */
-    private static final String KUBELET_IN_FIXTURE =
-            ".*<io[.]operatorlib[.]testing[.]cluster[.]internal[.](kubelet|runtime|controllers)[.].*"
-                    + " in [(](SimulatedEtcd|ModelContainerRuntime|ModelSnapshots|ModelUploaders)[.]java:[0-9]+[)]";
-
     private static DescribedPredicate<JavaClass> among(String description, Class<?>... types) {
         var names = List.of(types).stream().map(Class::getName).toList();
         return DescribedPredicate.describe(
@@ -165,9 +160,7 @@ final class EtcdArchitectureTest {
 
     @Test
     void theTestThatUsersCopyNeedsOnlyPublicApi() {
-        assertThat(LibraryInternals.findUses(EtcdChecksTest.class, ROOT))
-                .filteredOn(use -> !use.matches(KUBELET_IN_FIXTURE))
-                .isEmpty();
+        assertThat(LibraryInternals.findUses(EtcdChecksTest.class, ROOT)).isEmpty();
         assertThat(LibraryInternals.findUses(MemberFaults.class, ROOT))
                 .as("the search also finds indirect uses")
                 .anyMatch(use -> use.contains("ClusterState") && use.contains("internal.json.Json"));

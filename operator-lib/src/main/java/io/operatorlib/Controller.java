@@ -422,8 +422,8 @@ public final class Controller<S, T> {
     /**
      * Reconciles at most that many resources at the same time. One resource is never reconciled twice at once.
      *
-     * <p>The limit counts reconciles that only wait, so a few slow calls hold up all other resources. Use it if your actions share
-     * something that bears no more calls. Without it, a slow reconcile lets the next one begin.
+     * <p>This is a hard limit, so a few slow calls hold up all other resources. Without this call there are four workers too, but while they are
+     * waiting, up to ten extra threads reconcile resources that have just changed.
      */
     public Controller<S, T> workers(int number) {
         if (number < 1) {
@@ -436,8 +436,7 @@ public final class Controller<S, T> {
      * Keeps at most that many polls open at the same time, for all resources and all types of state together. The sources of
      * {@link #reads} and the listings of {@link #manages} count too, and so does a poll that runs on after its deadline.
      *
-     * <p>Use it if your polls share something that bears no more calls, such as a pool of connections. Without it there are eight places
-     * for polls, and a slow poll gives up its place to the next one.
+     * <p>This is a hard limit. Without this call there are eight places for polls, and two more for those of edits.
      *
      * @throws IllegalArgumentException if the number is not positive
      */
@@ -446,6 +445,17 @@ public final class Controller<S, T> {
             throw new IllegalArgumentException("concurrentPolls must allow at least one poll, not " + number);
         }
         return new Controller<>(declared.withPollLimit(number));
+    }
+
+    /**
+     * Declares that the polls of each resource call a server of its own, as when the operator asks the resource's pods. A slow poll then gives up its
+     * place to the next one, so a hundred sick servers do not delay the poll of a healthy one.
+     *
+     * <p>Do not call this if resources share a server: while that is slow, it would get a poll for each of them at once. A limit of
+     * {@link #concurrentPolls} still holds.
+     */
+    public Controller<S, T> serverPerResource() {
+        return new Controller<>(declared.withServerPerResource(true));
     }
 
     /**

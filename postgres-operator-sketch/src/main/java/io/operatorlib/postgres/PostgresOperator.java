@@ -79,6 +79,7 @@ public final class PostgresOperator {
                 .owns(Selection.of(V1Secret.class).withLabel("app", "postgres"))
                 .owns(Selection.of(V1ServiceAccount.class).withLabel("app", "postgres"))
                 .owns(Selection.of(V1RoleBinding.class).withLabel("app", "postgres"))
+                .serverPerResource()
                 .polls(Instances.class, PostgresOperator::interval, instances::poll)
                 .gauges(PostgresOperator::measures)
                 .reconcile(new PostgresReconciler(instances.usesTokens()));

@@ -51,6 +51,11 @@ final class CompressedText {
         return bytes.length;
     }
 
+    /** The length of the text in UTF-8, in bytes. */
+    int length() {
+        return length;
+    }
+
     String text() {
         return new String(deflated ? inflated() : bytes, StandardCharsets.UTF_8);
     }

@@ -223,6 +223,11 @@ public final class StoredObject {
         return known;
     }
 
+    /** The length of the JSON before its compression, in bytes. */
+    public int length() {
+        return text.length();
+    }
+
     /** The size of the stored text, in bytes. */
     public int size() {
         return text.size();

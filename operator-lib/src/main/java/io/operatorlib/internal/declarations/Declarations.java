@@ -74,11 +74,17 @@ public abstract class Declarations<S, T> {
         return resource -> List.of();
     }
 
-    /** The most reconciles at a time, if the author has stated it. It counts those that wait, too. */
+    /** The most reconciles at a time, if the author has stated it. It allows no extra thread. */
     public abstract Optional<Integer> workerLimit();
 
-    /** The most open polls at a time, if the author has stated it. It counts those that wait, too. */
+    /** The most open polls at a time, if the author has stated it. It allows no extra thread. */
     public abstract Optional<Integer> pollLimit();
+
+    /** Whether the polls of different resources call different servers. */
+    @Value.Default
+    public boolean serverPerResource() {
+        return false;
+    }
 
     @Value.Default
     public Duration deadline() {

@@ -52,11 +52,6 @@ public record DeclaredPoll<S, T>(
         return source instanceof Reads;
     }
 
-    /** Tells whether the poll sends requests to the API server. */
-    public boolean usesApiServer() {
-        return source instanceof Reads || source instanceof PodState;
-    }
-
     /** The listings among some polls. */
     public static <S, T> List<ExternalObjects<S, T, ?>> findExternalKinds(List<DeclaredPoll<S, T>> polls) {
         var kinds = new ArrayList<ExternalObjects<S, T, ?>>();

@@ -19,6 +19,7 @@ import io.operatorlib.internal.engine.monitor.LoopLog;
 import io.operatorlib.internal.engine.monitor.LoopMetrics;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
+import io.operatorlib.internal.engine.places.FreshKeys;
 import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.records.RecordTexts;
 import io.operatorlib.internal.formats.RememberedValues;
@@ -49,7 +50,7 @@ import java.util.stream.Stream;
  * of its {@link ReconcileAttempt}, counts as failed and affects no other key. {@link Watchdog} checks that no live
  * resource is lost.
  *
- * <p><b>Limits.</b> The controller's number of workers limits the reconciles at a time, not counting those that wait or hang:
+ * <p><b>Limits.</b> The controller's number of workers limits the reconciles at a time, not counting a few extra threads:
  * see {@link Workers}.
  */
 final class ControllerLoop<S, T> {
@@ -69,6 +70,7 @@ final class ControllerLoop<S, T> {
     private final WorkQueue<ResourceKey> queue;
     private final LoopMetrics metrics;
     private final LoopLog log;
+    private final FreshKeys fresh = new FreshKeys();
     private final TriggerReasons reasons = new TriggerReasons();
     private final Explanations explanations = new Explanations();
     private final ControllerState<S, T> state;
@@ -95,7 +97,7 @@ final class ControllerLoop<S, T> {
                 context,
                 key -> {
                     reasons.note(key, "external state has changed");
-                    queue.add(key);
+                    addFresh(key, FreshKeys.Cause.INPUT);
                 },
                 queue::addUnlessFailing,
                 queue::add);
@@ -108,6 +110,8 @@ final class ControllerLoop<S, T> {
                 this::reconcile,
                 this::late,
                 context.placesOfWorkers(controller),
+                fresh,
+                state,
                 this::wakeSupervisor);
         this.watchdog =
                 new Watchdog(state.observer::selected, key -> !(queue.place(key) instanceof WorkQueue.Place.Nowhere));
@@ -117,7 +121,7 @@ final class ControllerLoop<S, T> {
         metrics.follow(queue, workers::attempts, workers::countBusy, scheduler);
         metrics.followWaiting(workers::listWaiting, state.poller::listWaiting);
         metrics.unreadable(state.observer::unreadable);
-        this.events = new EventMapper<>(controller, state, queue, reasons);
+        this.events = new EventMapper<>(controller, state, queue, this::addFresh, reasons);
         if (!controller.isImperative()) {
             context.followClaims(state.observer.primary());
         }
@@ -182,9 +186,14 @@ final class ControllerLoop<S, T> {
             scheduler.externalStateChanged("an event for " + key);
             if (!state.poller.refresh(key)) {
                 state.repeatedWrites.changed(key);
-                queue.add(key);
+                addFresh(key, FreshKeys.Cause.INPUT);
             }
         }
+    }
+
+    private void addFresh(ResourceKey key, FreshKeys.Cause cause) {
+        fresh.arrive(key, cause, scheduler.nanoTime());
+        queue.add(key);
     }
 
     /** Begins to reconcile a resource that was taken over from another installation. */
@@ -351,6 +360,7 @@ final class ControllerLoop<S, T> {
         ResourceKey key = attempt.key();
         Duration took = Duration.ofNanos(scheduler.nanoTime() - attempt.began());
         attempt.endTrace(result.end());
+        fresh.end(key, classify(result.end()), took, scheduler.nanoTime());
         explanations.reconciled(key, new Explanations.Reconciled(scheduler.now(), took, because, result));
         if (result.end() instanceof End.Failed failed) {
             // after the back-off, or later if the server asked for that or only a change can help
@@ -405,6 +415,16 @@ final class ControllerLoop<S, T> {
             watchdog.forget(key);
             queue.settle(key);
         }
+    }
+
+    private static FreshKeys.End classify(End end) {
+        if (end instanceof End.Done) {
+            return FreshKeys.End.DONE;
+        }
+        if (end instanceof End.Failed) {
+            return FreshKeys.End.FAILED;
+        }
+        return end instanceof End.Gone ? FreshKeys.End.GONE : FreshKeys.End.UNFINISHED;
     }
 
     private void endWrites(ResourceKey key, ReconcileResult result, Optional<Duration> requeueAfter) {

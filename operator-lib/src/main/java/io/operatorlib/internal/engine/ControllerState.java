@@ -2,11 +2,13 @@ package io.operatorlib.internal.engine;
 
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.monitor.ResourceGauges;
 import io.operatorlib.internal.engine.observe.Observer;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
 import io.operatorlib.internal.engine.polls.PollMonitor;
 import io.operatorlib.internal.engine.systems.ManagedSystems;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What one controller remembers about its resources between two reconciles. */
-final class ControllerState<S, T> {
+final class ControllerState<S, T> implements Workers.Calls {
     final Observer<S, T> observer;
     final ExternalStatePoller<S, T> poller;
     final ManagedSystems<S, T> systems;
@@ -69,6 +71,17 @@ final class ControllerState<S, T> {
         observer.followReads(poller::inputChanged);
         this.pendingWrites = new PendingWrites(context.caches);
         this.gauges = new ResourceGauges<>(controller.gauges(), context.meters);
+    }
+
+    @Override
+    public long estimateMemory(ResourceKey key) {
+        return ExtraMemory.estimate(
+                observer.selected(key).map(StoredObject::length).orElse(0));
+    }
+
+    @Override
+    public boolean writesToSystem(ResourceKey key) {
+        return writeTurns.hasTurn(key);
     }
 
     private Consumer<ResourceKey> causing(Consumer<ResourceKey> reconcile) {

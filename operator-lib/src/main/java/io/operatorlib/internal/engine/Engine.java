@@ -320,7 +320,7 @@ public final class Engine implements RunningOperator {
                 });
         context.foreignClaims.flatMap(ForeignClaims::stop).ifPresent(tasks::add);
         context.applyThreads.close();
-        context.apiServer.stop();
+
         boolean ended = join(tasks, atMost);
         context.precedence.ifPresent(Precedence::stop);
         Optional.ofNullable(follower).ifPresent(Scheduler.Task::interrupt);

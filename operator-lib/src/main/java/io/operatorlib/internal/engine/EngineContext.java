@@ -17,9 +17,8 @@ import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.events.EventRecorder;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
-import io.operatorlib.internal.engine.places.ApiServerLoad;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.places.PlaceRules;
-import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
 import io.operatorlib.internal.engine.shard.Claims;
 import io.operatorlib.internal.engine.shard.CleanupMarks;
@@ -58,9 +57,7 @@ final class EngineContext {
     /** For the applies that a plan sends together. */
     final ReusedThreads applyThreads;
 
-    final ThreadCeiling ceiling;
-
-    final ApiServerLoad apiServer;
+    final ExtraMemory extraMemory = new ExtraMemory();
 
     final MeterRegistry meters;
     final Tracing tracing;
@@ -104,9 +101,7 @@ final class EngineContext {
         this.meters = environment.meterRegistry();
         this.tracing = environment.tracing();
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
-        this.ceiling = new ThreadCeiling(ThreadCeiling.THREADS);
-        this.apiServer = new ApiServerLoad(unfenced, scheduler);
-        this.fenced = new FencedKubeApi(apiServer, scheduler);
+        this.fenced = new FencedKubeApi(unfenced, scheduler);
         this.ownCrds = ownCrds;
         this.installed = new InstalledCrds(unfenced, scheduler, ownCrds.crds());
         this.holds = new ResourceHolds(unfenced, ownCrds, installed);
@@ -145,17 +140,17 @@ final class EngineContext {
     }
 
     PlaceRules placesOfWorkers(Declarations<?, ?> controller) {
-        return choosePlaces(controller, controller.workerLimit(), Declarations.WORKERS);
+        return choosePlaces(controller.workerLimit(), Declarations.WORKERS);
     }
 
     PlaceRules placesOfPolls(Declarations<?, ?> controller) {
-        return choosePlaces(controller, controller.pollLimit(), ExternalStatePoller.PLACES);
+        return choosePlaces(controller.pollLimit(), ExternalStatePoller.PLACES);
     }
 
-    /** A limit that the author has stated also counts the calls that wait. */
-    private PlaceRules choosePlaces(Declarations<?, ?> controller, Optional<Integer> stated, int usual) {
-        var overflow = new PlaceRules.Overflow(ceiling, apiServer, KindRef.of(controller.kind()));
-        return new PlaceRules(stated.orElse(usual), stated.isPresent() ? Optional.empty() : Optional.of(overflow));
+    /** A limit that the author has stated allows no extra thread. */
+    private PlaceRules choosePlaces(Optional<Integer> stated, int usual) {
+
+        return new PlaceRules(stated.orElse(usual), stated.isPresent() ? Optional.empty() : Optional.of(extraMemory));
     }
 
     /** The resources of a kind that its controllers may see. */

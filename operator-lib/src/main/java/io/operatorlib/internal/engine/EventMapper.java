@@ -10,6 +10,7 @@ import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.Interest;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.observe.RelatedObjects;
+import io.operatorlib.internal.engine.places.FreshKeys;
 import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
@@ -19,6 +20,7 @@ import io.operatorlib.internal.queue.WorkQueue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +36,7 @@ final class EventMapper<S, T> {
     private final Declarations<S, T> controller;
     private final ControllerState<S, T> state;
     private final WorkQueue<ResourceKey> queue;
+    private final BiConsumer<ResourceKey, FreshKeys.Cause> addFresh;
     private final TriggerReasons reasons;
     private final Map<String, ResourceKey> keyOfUid = new HashMap<>();
     private volatile boolean begun;
@@ -42,10 +45,12 @@ final class EventMapper<S, T> {
             Declarations<S, T> controller,
             ControllerState<S, T> state,
             WorkQueue<ResourceKey> queue,
+            BiConsumer<ResourceKey, FreshKeys.Cause> addFresh,
             TriggerReasons reasons) {
         this.controller = controller;
         this.state = state;
         this.queue = queue;
+        this.addFresh = addFresh;
         this.reasons = reasons;
     }
 
@@ -63,8 +68,20 @@ final class EventMapper<S, T> {
         if (begun) {
             reasons.note(key, reason);
             state.repeatedWrites.changed(key, changed, change);
-            wake(key);
+            addFresh.accept(key, isEdit(key, changed, change) ? FreshKeys.Cause.EDIT : FreshKeys.Cause.INPUT);
         }
+    }
+
+    /** The operator itself changes the metadata of a resource, but not its spec. */
+    private boolean isEdit(ResourceKey key, KindRef changed, Change change) {
+        StoredObject before = change.before();
+        StoredObject after = change.after();
+        return changed.equals(state.observer.primary())
+                && change.key().equals(key)
+                && after != null
+                && (before == null
+                        || before.specFingerprint() != after.specFingerprint()
+                        || before.deleting() != after.deleting());
     }
 
     private void objectChanged(ResourceKey key, KindRef changed, Change change, String reason) {

@@ -144,7 +144,7 @@ final class KeyReconciler<S, T> {
                 listener,
                 context.scheduler,
                 context.applyThreads,
-                context.ceiling);
+                context.extraMemory);
     }
 
     /** Carries the result of a reconcile that a guard has ended. */

@@ -3,6 +3,8 @@ package io.operatorlib.internal.engine;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.places.CallTimes;
+import io.operatorlib.internal.engine.places.ExtraMemory;
+import io.operatorlib.internal.engine.places.FreshKeys;
 import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.queue.WorkQueue;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +27,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *  take ─▶ {@link ReconcileAttempt} ─▶ done, take the next
- *             ├─ waiting, while no worker is idle: a new thread takes its place; when it ends, its thread ends
+ *             ├─ waiting, while no worker is idle: an extra thread reconciles one of the {@link FreshKeys}, and ends
  *             ├─ overdue: interrupted; when it ends, a new thread replaces it
  *             └─ abandoned: a new thread replaces it now; when it ends, its key is queued again
  * </pre>
  *
- * <p>A waiting reconcile gives up its place only if the {@link PlaceRules} have an overflow, there is room under the ceiling, and the
- * API server is responsive. Every reconcile needs that server, so more of them would not help while it is overloaded.
+ * <p>A waiting reconcile keeps its place, so a slow server gets no more calls from the backlog than a quick one. Only one that writes to an external system
+ * gives its place to a new worker, because that system limits its own writes. There are no extra threads if the
+ * {@link PlaceRules} are a hard limit.
  *
  * <h2>Guarantees</h2>
  *
@@ -44,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Limits</h2>
  *
- * <p>At most {@link #MOST_ABANDONED} hanging threads are replaced outside the ceiling. When that many are stuck,
+ * <p>At most {@link #MOST_ABANDONED} hanging threads are replaced. When that many are stuck,
  * {@link #healthy()} returns false. Deadlines are enforced by {@link #check}, which {@link WorkerSupervisor} calls.
  */
 final class Workers {
@@ -64,10 +68,12 @@ final class Workers {
     private final Body body;
     private final Consumer<ReconcileAttempt> late;
     private final PlaceRules rules;
+    private final FreshKeys fresh;
+    private final Calls calls;
     private final Runnable checkSoon;
     private final Set<Worker> workers = new LinkedHashSet<>();
 
-    /** The workers that have a place. The others have been replaced, and end with their attempt. */
+    /** The workers that have a place. The others are extra threads or have been replaced, and end with their attempt. */
     private final Set<Worker> placed = new LinkedHashSet<>();
 
     /** Whether the next {@link #check} comes in time for the first reconcile that begins to wait. */
@@ -82,10 +88,23 @@ final class Workers {
         void run(ReconcileAttempt attempt) throws InterruptedException;
     }
 
+    /** What is known of the reconcile of a key. */
+    interface Calls {
+        /** The memory that it holds, in bytes. */
+        long estimateMemory(ResourceKey key);
+
+        /** Tells whether it has one of the places of an external system, which limits its own writes. */
+        boolean writesToSystem(ResourceKey key);
+    }
+
     private static final class Worker {
         private Scheduler.@Nullable Task task;
         private @Nullable ReconcileAttempt attempt;
-        private boolean underCeiling;
+        /** The one key of an extra thread. */
+        private @Nullable ResourceKey only;
+        /** The {@link ExtraMemory} of an extra thread, or of a worker that has left its place. */
+        private long reserved;
+
         private boolean stuck;
     }
 
@@ -103,6 +122,8 @@ final class Workers {
             Body body,
             Consumer<ReconcileAttempt> late,
             PlaceRules rules,
+            FreshKeys fresh,
+            Calls calls,
             Runnable checkSoon) {
         this.scheduler = scheduler;
         this.name = name;
@@ -111,6 +132,8 @@ final class Workers {
         this.body = body;
         this.late = late;
         this.rules = rules;
+        this.fresh = fresh;
+        this.calls = calls;
         this.checkSoon = checkSoon;
     }
 
@@ -126,14 +149,20 @@ final class Workers {
     }
 
     private void startOne() {
-        var worker = new Worker();
+        var unused = start(new Worker());
+    }
+
+    /** Returns false if the workers are stopping. */
+    private boolean start(Worker worker) {
         String thread;
         synchronized (this) {
             if (stopping) {
-                return;
+                return false;
             }
             workers.add(worker);
-            placed.add(worker);
+            if (worker.only == null) {
+                placed.add(worker);
+            }
             thread = "reconcile-" + name + "-" + started++;
         }
         Scheduler.Gate registered = scheduler.gate();
@@ -142,6 +171,7 @@ final class Workers {
             worker.task = task;
         }
         registered.open();
+        return true;
     }
 
     private synchronized Scheduler.@Nullable Task task(Worker worker) {
@@ -154,7 +184,7 @@ final class Workers {
             for (long ticket = registered.ticket(); task(me) == null; ticket = registered.ticket()) {
                 registered.await(ticket, REGISTRATION_WAIT);
             }
-            var key = queue.take();
+            var key = me.only == null ? queue.take() : Optional.of(me.only);
             while (key.isPresent() && serve(me, key.get())) {
                 key = queue.take();
             }
@@ -165,18 +195,19 @@ final class Workers {
             synchronized (this) {
                 workers.remove(me);
                 replace = placed.remove(me);
-                if (me.underCeiling) {
-                    rules.overflow().orElseThrow().ceiling().remove(1);
-                }
             }
             if (replace) {
                 startOne();
+            } else if (me.reserved > 0) {
+                rules.extras().orElseThrow().release(me.reserved);
+                checkSoon.run(); // the next key of a healthy burst need not wait
             }
         }
     }
 
     /** Reconciles a key, and tells whether this worker may take another one. */
     private boolean serve(Worker me, ResourceKey key) throws InterruptedException {
+        fresh.begin(key);
         ReconcileAttempt attempt = begin.apply(key);
         boolean wasLastIdle;
         synchronized (this) {
@@ -201,6 +232,9 @@ final class Workers {
             if (!backInQueue) {
                 queue.retry(key);
             }
+            if (me.only != null) {
+                fresh.endExtra(key);
+            }
             queue.done(key);
         }
         return attempt.state() == ReconcileAttempt.State.ENDED && hasPlace(me);
@@ -210,7 +244,7 @@ final class Workers {
         return placed.contains(worker);
     }
 
-    /** Enforces the deadlines, and takes the places from waiting reconciles. */
+    /** Enforces the deadlines, and starts an extra thread if one is needed. */
     void check() {
         long now = scheduler.nanoTime();
         for (Worker worker : workers()) {
@@ -219,10 +253,59 @@ final class Workers {
                 enforceDeadline(worker, attempt, now);
             }
         }
-        Optional<ResourceKey> waiting = findWaitingInPlace(now);
-        if (waiting.isPresent() && rules.overflow().orElseThrow().admitsCallOfApiServer(waiting.get())) {
-            for (int freed = moveUnderCeiling(now); freed > 0; freed--) {
+        if (needsExtra(now)) {
+            ExtraMemory memory = rules.extras().orElseThrow();
+            if (!replaceWriters(memory, now)) {
+                startExtra(memory, now);
+            }
+        }
+    }
+
+    /** Takes the places from the reconciles that wait for an external system, and tells whether there was one. */
+    private boolean replaceWriters(ExtraMemory memory, long now) {
+        boolean replaced = false;
+        for (Worker worker : workers()) {
+            ReconcileAttempt attempt = attempt(worker);
+            if (attempt != null
+                    && isWaiting(attempt, now)
+                    && calls.writesToSystem(attempt.key())
+                    && takePlace(worker, attempt, memory, calls.estimateMemory(attempt.key()))) {
                 startOne();
+                replaced = true;
+            }
+        }
+        return replaced;
+    }
+
+    /** A worker that has ended this attempt meanwhile may be waiting for its next key, and keeps its place. */
+    private synchronized boolean takePlace(Worker worker, ReconcileAttempt attempt, ExtraMemory memory, long bytes) {
+        if (!attempt.equals(worker.attempt) || !placed.contains(worker) || !memory.reserve(bytes)) {
+            return false;
+        }
+        worker.reserved = bytes;
+        return placed.remove(worker);
+    }
+
+    /** Reconciles that take a little longer end and begin in turn, so they seldom wait all at once. */
+    private synchronized boolean needsExtra(long now) {
+        return needsPlace() && attemptsOf(placed).stream().anyMatch(attempt -> isWaiting(attempt, now));
+    }
+
+    private void startExtra(ExtraMemory memory, long now) {
+        Set<String> busy =
+                attempts().stream().map(attempt -> attempt.key().namespace()).collect(Collectors.toSet());
+        for (ResourceKey key : fresh.listCandidates(busy, now)) {
+            var worker = new Worker();
+            worker.only = key;
+            worker.reserved = calls.estimateMemory(key);
+            if (memory.reserve(worker.reserved)) {
+                if (queue.takeIfReady(key)) {
+                    fresh.beginExtra(key, now);
+                    if (start(worker)) {
+                        return;
+                    }
+                }
+                memory.release(worker.reserved);
             }
         }
     }
@@ -248,37 +331,13 @@ final class Workers {
         return abandoned() <= MOST_ABANDONED && placed.remove(worker);
     }
 
-    /** Tells whether no worker is idle, and one could give up its place. */
+    /** Tells whether no worker is idle, and an extra thread could help. */
     private synchronized boolean needsPlace() {
-        return rules.overflow().isPresent() && placed.stream().allMatch(worker -> worker.attempt != null);
-    }
-
-    /** A resource whose reconcile is waiting in a place that is needed. */
-    private synchronized Optional<ResourceKey> findWaitingInPlace(long now) {
-        if (!needsPlace()) {
-            return Optional.empty();
-        }
-        return attemptsOf(placed).stream()
-                .filter(attempt -> isWaiting(attempt, now))
-                .map(ReconcileAttempt::key)
-                .findFirst();
+        return rules.extras().isPresent() && placed.stream().allMatch(worker -> worker.attempt != null);
     }
 
     private static boolean isWaiting(@Nullable ReconcileAttempt attempt, long now) {
         return attempt != null && now - attempt.began() >= CallTimes.SLOW.toNanos();
-    }
-
-    /** Returns the number of places that have become free. */
-    private synchronized int moveUnderCeiling(long now) {
-        int before = placed.size();
-        for (Worker worker : List.copyOf(placed)) {
-            if (isWaiting(worker.attempt, now)
-                    && rules.overflow().orElseThrow().ceiling().addWaitingCall()) {
-                worker.underCeiling = true;
-                placed.remove(worker);
-            }
-        }
-        return before - placed.size();
     }
 
     /** The time until {@link #check} has something to do, if no further attempt begins. */
@@ -288,7 +347,7 @@ final class Workers {
         return Duration.ofNanos(Math.max(0, Math.min(left, atMost.toNanos())));
     }
 
-    /** Nothing tells when a waiting reconcile that could not give up its place can do so, so that one is checked again and again. */
+    /** Nothing tells when a key becomes fresh, so the workers are checked again and again while one of them waits. */
     private synchronized long untilWaiting(long now) {
         checksForWaiting = needsPlace();
         if (!checksForWaiting) {
@@ -317,7 +376,9 @@ final class Workers {
 
     /** The number of attempts that keep another one from beginning. */
     synchronized int countBusy() {
-        return attemptsOf(rules.overflow().isPresent() ? placed : workers).size();
+        return (int) workers.stream()
+                .filter(worker -> worker.reserved == 0 && worker.attempt != null)
+                .count();
     }
 
     /** The attempts that are waiting, with or without a place. */

@@ -48,6 +48,12 @@ final class ReadyKeys<K> {
         return Optional.of(ready);
     }
 
+    /** Removes a key, and returns it if it was present. */
+    Optional<Ready<K>> remove(K key) {
+        return Optional.ofNullable(normal.containsKey(key) ? normal.remove(key) : low.remove(key))
+                .map(since -> new Ready<>(key, since));
+    }
+
     private boolean aged(long now) {
         var waiting = low.values().iterator();
         return waiting.hasNext() && now - waiting.next() >= AGED.toNanos();

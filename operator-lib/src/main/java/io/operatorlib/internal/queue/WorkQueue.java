@@ -208,6 +208,22 @@ public final class WorkQueue<K> {
         }
     }
 
+    /** Takes one key out of its turn, and tells whether it was ready. The caller must then call {@link #done}, whatever happens. */
+    public boolean takeIfReady(K key) {
+        long now = scheduler.nanoTime();
+        Optional<ReadyKeys.Ready<K>> taken;
+        Optional<Scheduler.Gate> woken;
+        synchronized (this) {
+            admitDue(now);
+            taken = ready.remove(key);
+            taken.ifPresent(any -> states.put(key, State.RUNNING));
+            woken = toWake(now);
+        }
+        woken.ifPresent(Scheduler.Gate::open);
+        taken.ifPresent(found -> metrics.taken(Math.max(0, now - found.since())));
+        return taken.isPresent();
+    }
+
     private void await(Scheduler.Gate gate, long ticket, Duration wait) throws InterruptedException {
         try {
             gate.await(ticket, wait);

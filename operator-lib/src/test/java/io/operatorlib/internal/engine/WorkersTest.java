@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.places.FreshKeys;
 import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.QueueMetrics;
@@ -35,6 +36,18 @@ class WorkersTest {
                 body,
                 turn -> {},
                 new PlaceRules(1, Optional.empty()),
+                new FreshKeys(),
+                new Workers.Calls() {
+                    @Override
+                    public long estimateMemory(ResourceKey key) {
+                        return 1;
+                    }
+
+                    @Override
+                    public boolean writesToSystem(ResourceKey key) {
+                        return false;
+                    }
+                },
                 () -> {});
     }
 

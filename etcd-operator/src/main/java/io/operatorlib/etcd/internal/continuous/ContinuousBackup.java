@@ -46,13 +46,14 @@ public final class ContinuousBackup {
                 .looksUp(
                         V1PersistentVolumeClaim.class,
                         seen -> findClaim(seen.spec()).map(Set::of).orElse(Set.of()))
+                .serverPerResource()
                 .polls(UploaderState.class, UploaderState::interval, seen -> UploaderState.poll(seen, uploaders));
     }
 
     /** @param snapshots the plan for the snapshots of this EtcdBackup */
     public static Plan<BackupStatus> addUploader(
             Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> snapshots, OperatorImage image) {
-        return  new ContinuousBackup(seen).plan(snapshots, image.in(seen));
+        return new ContinuousBackup(seen).plan(snapshots, image.in(seen));
     }
 
     private static Optional<String> findClaim(BackupSpec spec) {

@@ -122,6 +122,7 @@ public final class Controllers {
                 .watches(CoreOsOperator.LOCKS, (cluster, operator) -> operator.concerns(cluster))
                 .watches(RestoreRequest.SELECTION, RestoreRequest::target)
                 .reads(V1Secret.class, NamedSecrets.class, MemberSecrets::interval, MemberSecrets::read)
+                .serverPerResource()
                 .polls(Membership.class, MembershipObserver::interval, new MembershipObserver(etcd))
                 .polls(ClusterVersion.class, VersionObserver::interval, new VersionObserver(etcd))
                 .polls(Survivors.class, Survivors.Observer::interval, new Survivors.Observer(etcd))

@@ -122,6 +122,26 @@ final class Crowd implements AutoCloseable {
         }
     }
 
+    /** Creates a namespace with one App on a server. */
+    void createInNamespace(String namespace, String server) {
+        cluster.create("/api/v1/namespaces", """
+                {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "%s"}}""".formatted(namespace));
+        cluster.create(APPS.replace("default", namespace), """
+                {"apiVersion": "load.example.com/v1", "kind": "App", "metadata": {"name": "app"}, "spec": {"size": 1, "server": "%s"}}""".formatted(server));
+    }
+
+    void awaitAllReconciled(Duration atMost) {
+        if (time(atMost, () -> members.stream().allMatch(this::isReconciled)).compareTo(atMost) > 0) {
+            throw new AssertionError(
+                    "only " + members.stream().filter(this::isReconciled).count() + " are reconciled after " + atMost);
+        }
+    }
+
+    /** Tells whether the plan for an App's present spec has been carried out. */
+    boolean isReconciled(String name) {
+        return SimCluster.holds(get(name), "Reconciled");
+    }
+
     long countReady() {
         return cluster.list(APPS).stream()
                 .filter(app -> SimCluster.holds(app, "Ready"))

@@ -15,13 +15,20 @@ final class Server {
         /** A call succeeds after {@link #delay}. */
         SLOW,
         /** A call fails after {@link #delay}, and ignores interrupts, as JDBC does. */
-        BLOCKS
+        BLOCKS,
+        /** The server works on one call at a time, for {@link #delay} each. It also works on those whose callers have given up, and that work is lost. */
+        LIMITED
     }
 
     Health health = Health.WELL;
     Duration delay = Duration.ZERO;
     int open;
     int mostOpen;
+
+    /** The calls whose callers have given up before their answer. */
+    int lost;
+
+    private long busyUntil;
 
     void fallSick(Health how, Duration time) {
         health = how;
@@ -37,10 +44,21 @@ final class Server {
                 case HANGS -> scheduler.sleep(Duration.ofDays(1));
                 case SLOW -> scheduler.sleep(delay);
                 case BLOCKS -> block(scheduler);
+                case LIMITED -> scheduler.sleep(enqueue(scheduler));
             }
+        } catch (InterruptedException e) {
+            lost++;
+            throw e;
         } finally {
             open--;
         }
+    }
+
+    /** Gives a limited server one more call, and returns the time until its answer. */
+    Duration enqueue(Scheduler scheduler) {
+        long now = scheduler.nanoTime();
+        busyUntil = (busyUntil == 0 || now - busyUntil > 0 ? now : busyUntil) + delay.toNanos();
+        return Duration.ofNanos(busyUntil - now);
     }
 
     private void block(Scheduler scheduler) throws SocketTimeoutException {

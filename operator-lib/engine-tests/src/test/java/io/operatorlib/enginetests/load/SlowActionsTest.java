@@ -13,11 +13,13 @@ import io.operatorlib.Plan;
 import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
 import io.operatorlib.enginetests.load.Server.Health;
-import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.internal.engine.places.FreshKeys;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +38,6 @@ class SlowActionsTest {
 
     private final Crowd crowd = new Crowd();
     private final Server server = new Server();
-    private Duration deadline = Controller.ACT_DEADLINE;
 
     @AfterEach
     void close() {
@@ -45,7 +46,7 @@ class SlowActionsTest {
 
     private void start(int count, UnaryOperator<Controller<Spec, Status>> limits) {
         crowd.start(scheduler -> limits.apply(Crowd.controller())
-                .handles(Register.class, deadline, (action, seen, context) -> server.call(scheduler))
+                .handles(Register.class, (action, seen, context) -> server.call(scheduler))
                 .cleanup("example.com/registry", seen -> Plan.withoutStatus())
                 .reconcile(seen -> seen.spec().server().isEmpty()
                         ? Crowd.planSettings(seen)
@@ -63,31 +64,33 @@ class SlowActionsTest {
     void anEditAndADeletionPassThreeHundredSlowActions(Health health) {
         start(300, controller -> controller);
         editAllWhile(health, ofSeconds(health == Health.SLOW ? 25 : 60));
-        crowd.pass(25);
+        crowd.pass(1);
 
         for (int round = 0; round < 3; round++) {
-            assertThat(crowd.timeEdit(OTHER)).isLessThan(ofSeconds(15));
+            assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(2));
             crowd.pass(30);
         }
         crowd.cluster.delete(APP, OTHER);
-        assertThat(crowd.time(() -> !crowd.exists(OTHER))).isLessThan(ofSeconds(15));
+        assertThat(crowd.time(() -> !crowd.exists(OTHER))).isLessThanOrEqualTo(ofSeconds(2));
         assertThat(crowd.operator().healthy()).isTrue();
-
+        if (health != Health.BLOCKS) {
+            assertThat(server.mostOpen).isLessThanOrEqualTo(Controller.WORKERS + 2);
+        }
         server.health = Health.WELL;
         crowd.awaitAllReady(ofMinutes(3));
     }
 
     @Test
     @ShortCase
-    void waitingReconcilesAreListedAndAreNotBusyWorkers() {
+    void aCrowdGetsTheWorkersAndOneExtraThreadWhichAreAllListed() {
         start(20, controller -> controller);
         editAllWhile(Health.HANGS, Duration.ZERO);
         crowd.pass(10);
 
-        assertThat(crowd.gauge(WAITING, "call", "reconcile")).isEqualTo(20);
-        assertThat(crowd.gauge(BUSY)).isZero();
+        assertThat(crowd.gauge(WAITING, "call", "reconcile")).isEqualTo(Controller.WORKERS + 1);
+        assertThat(crowd.gauge(BUSY)).isEqualTo(Controller.WORKERS);
         assertThat(crowd.operator().waitingCalls())
-                .hasSize(20)
+                .hasSize(Controller.WORKERS + 1)
                 .first()
                 .asString()
                 .matches("App default/east-\\d: the reconcile, now at \"Perform Register.*\", has waited for \\d+ s");
@@ -109,19 +112,56 @@ class SlowActionsTest {
     }
 
     @Test
-    void atTheCeilingAllWorkersAreBusyAndAfterwardsTheRoomIsFreeAgain() {
-        deadline = ofMinutes(5);
-        start(600, controller -> controller);
-        for (int outage = 0; outage < 2; outage++) {
-            editAllWhile(Health.SLOW, ofSeconds(60));
-            crowd.pass(50);
+    @ShortCase
+    void aServerWithACapacityGetsAllWorkDoneAndLosesNone() {
+        start(200, controller -> controller);
 
-            assertThat(server.mostOpen).isEqualTo(ThreadCeiling.THREADS + Controller.WORKERS);
-            assertThat(crowd.gauge(BUSY)).isEqualTo(crowd.gauge("controller.runtime.max.concurrent.reconciles"));
+        editAllWhile(Health.LIMITED, Duration.ofMillis(200));
 
-            server.health = Health.WELL;
-            crowd.awaitAllReady(ofMinutes(2));
+        crowd.awaitAllReconciled(ofSeconds(200 / 5 + 2));
+        assertThat(server.lost).isZero();
+        assertThat(server.mostOpen).isLessThanOrEqualTo(Controller.WORKERS + 2);
+    }
+
+    @Test
+    void anEditPassesACrowdThatHasOneResourceInEachNamespace() {
+        start(0, controller -> controller);
+        server.fallSick(Health.HANGS, Duration.ZERO);
+
+        IntStream.range(0, 100).forEach(i -> crowd.createInNamespace("tenant-" + i, "east"));
+        crowd.pass(2);
+
+        assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
+        assertThat(server.mostOpen).isLessThanOrEqualTo(Controller.WORKERS + 3);
+    }
+
+    @Test
+    void aBurstOfHealthyEditsPassesTheCrowd() {
+        start(50, controller -> controller);
+        List<String> healthy =
+                IntStream.range(0, 40).mapToObj(i -> "healthy-" + i).toList();
+        healthy.forEach(name -> crowd.cluster.create(APP, name, new Spec(1, "")));
+        crowd.awaitAllReady(ofMinutes(1));
+        editAllWhile(Health.HANGS, Duration.ZERO);
+        crowd.pass(2);
+
+        healthy.forEach(crowd::edit);
+
+        assertThat(crowd.time(() -> healthy.stream().allMatch(crowd::isReconciled)))
+                .isLessThanOrEqualTo(ofSeconds(5));
+    }
+
+    @Test
+    void resourcesThatFallSickOneByOneGetOnlyAFewExtraThreads() {
+        start(60, controller -> controller);
+        server.fallSick(Health.HANGS, Duration.ZERO);
+
+        for (String name : crowd.members) {
+            crowd.edit(name);
+            crowd.pass(2);
         }
+
+        assertThat(server.mostOpen).isBetween(Controller.WORKERS + 1, Controller.WORKERS + FreshKeys.MOST_EXTRAS);
     }
 
     @Test
@@ -136,7 +176,7 @@ class SlowActionsTest {
     void aReplicaThatLosesItsLeaseWaitsForItsBlockedActionsAndLeadsAgain() {
         crowd.extension =
                 operator -> operator.leaderElection(LeaderElection.lease("apps").namespace("default"));
-        start(10, controller -> controller);
+        start(Controller.WORKERS + 1, controller -> controller);
         editAllWhile(Health.BLOCKS, ofSeconds(80));
         crowd.pass(40);
 
@@ -147,7 +187,7 @@ class SlowActionsTest {
         server.health = Health.WELL;
 
         assertThat(crowd.countUnhealthySeconds(60)).isZero();
-        assertThat(server.mostOpen).isEqualTo(10);
+        assertThat(server.mostOpen).isEqualTo(Controller.WORKERS + 1);
         assertThat(crowd.timeEdit("east-0")).isLessThanOrEqualTo(ofSeconds(1));
     }
 
@@ -156,6 +196,7 @@ class SlowActionsTest {
         start(40, controller -> controller);
         editAllWhile(Health.BLOCKS, ofDays(1));
 
-        assertThat(crowd.time(() -> !crowd.operator().healthy())).isBetween(ofMinutes(5), ofMinutes(7));
+        // four workers need four deadlines until 16 of them hang
+        assertThat(crowd.time(() -> !crowd.operator().healthy())).isBetween(ofMinutes(5), ofMinutes(8));
     }
 }

@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.load;
 
-import java.util.function.UnaryOperator;
 import static io.operatorlib.enginetests.load.Crowd.OTHER;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -15,10 +14,11 @@ import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.SimPorts;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,7 +74,7 @@ class SlowApiServerTest {
             long leaders = elected ? countLeaders(crowd) : 0;
             letWebhookWait(crowd, ofSeconds(seconds), failsOpen);
             crowd.editAll();
-            crowd.pass(8);
+            crowd.pass(1);
 
             for (int round = 0; round < 5; round++) {
                 assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(2));
@@ -85,7 +85,7 @@ class SlowApiServerTest {
     }
 
     @Test
-    void appliesThatAreSentTogetherLeaveRoomForTheReconcilesOfThreeHundredResources() {
+    void anEditPassesResourcesWhoseAppliesAreSentTogether() {
         try (var crowd = new Crowd()) {
             crowd.start(scheduler -> Crowd.controller()
                     .reconcile(seen -> Plan.of(new Status(0))
@@ -94,65 +94,59 @@ class SlowApiServerTest {
                                     .apply(Crowd.settings(seen, "page"))
                                     .together())
                             .condition(Condition.ready(true, "Done", ""))));
-            crowd.populate(300);
+            crowd.populate(100);
             letWebhookWait(crowd, ofSeconds(29), true);
             crowd.editAll();
-            crowd.pass(22);
-
-            assertThat(crowd.gauge("operatorlib.calls.waiting", "call", "reconcile"))
-                    .isEqualTo(300);
+            crowd.pass(1);
             assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
-            crowd.awaitAllReady(ofMinutes(1));
+            letWebhookWait(crowd, Duration.ZERO, true);
+            crowd.awaitAllReconciled(ofMinutes(1));
         }
     }
 
-    /** Returns the most reconciles that wait at a time in half a minute, while each write of the crowd takes two seconds. */
-    private static double countMostWaiting(Crowd.Network reads) {
+    private record Burst(Duration took, Duration longestWaitOfNeighbour) {}
+
+    /** A healthy webhook manages five reviews a second. A second user writes once a second, and would be refused after the timeout of three. */
+    private static Burst editBehindLimitedWebhook(UnaryOperator<Controller<Crowd.Spec, Crowd.Status>> limit) {
         try (var crowd = new Crowd()) {
-            crowd.start(scheduler -> Crowd.controller().reconcile(Crowd::planSettings));
-            crowd.populate(100);
-            letWebhookWait(crowd, ofSeconds(2), true);
-            Crowd.Network writes = crowd.network;
-            crowd.network = (request, ports) -> (request.method().mutating() ? writes : reads).send(request, ports);
+            crowd.start(scheduler -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
+            crowd.populate(300);
+            var webhook = new Server();
+            webhook.fallSick(Server.Health.LIMITED, Duration.ofMillis(200));
+            crowd.network = (request, ports) -> {
+                if (request.method().mutating() && request.path().contains("/configmaps/")) {
+                    await(webhook.enqueue(ports.scheduler()), request.within(ofSeconds(3)), ports);
+                }
+                return ports.kubeApi().send(request);
+            };
             crowd.editAll();
-            double most = 0;
-            for (int second = 0; second < 30; second++) {
-                crowd.pass(1);
-                most = Math.max(most, crowd.gauge("operatorlib.calls.waiting", "call", "reconcile"));
-            }
-            return most;
+            var waits = new ArrayList<Duration>();
+            Duration took = crowd.time(() -> {
+                waits.add(webhook.enqueue(crowd.scheduler()));
+                return crowd.members.stream().allMatch(crowd::isReconciled);
+            });
+            return new Burst(took, Collections.max(waits));
         }
     }
 
     @Test
-    void aServerThatAnswersOnlySomeRequestsQuicklyGetsNoFurtherReconciles() {
-        var count = new AtomicInteger();
+    void aBurstDoesNotOverrunAWebhookThatOthersNeed() {
+        Burst limited = editBehindLimitedWebhook(controller -> controller.workers(4));
+        Burst usual = editBehindLimitedWebhook(controller -> controller);
 
-        assertThat(countMostWaiting((request, ports) -> ports.kubeApi().send(request)))
-                .isGreaterThan(20);
-        assertThat(countMostWaiting((request, ports) -> {
-                    await(ofSeconds(count.incrementAndGet() % 2), request, ports);
-                    return ports.kubeApi().send(request);
-                }))
-                .isEqualTo(Controller.WORKERS);
-    }
-
-    @Test
-    void neitherDoesOneThatRefusesSomeRequests() {
-        var count = new AtomicInteger();
-
-        assertThat(countMostWaiting((request, ports) -> count.incrementAndGet() % 4 == 0
-                        ? ApiFault.Refuse.tooManyRequests(ofSeconds(1)).response()
-                        : ports.kubeApi().send(request)))
-                .isLessThanOrEqualTo(2 * Controller.WORKERS);
+        assertThat(limited.took()).isLessThan(ofSeconds(90));
+        assertThat(usual.longestWaitOfNeighbour()).isLessThan(ofSeconds(3));
+        assertThat(usual.took())
+                .isLessThanOrEqualTo(limited.took().multipliedBy(12).dividedBy(10));
     }
 
     private record Start(Duration took, long leaders) {}
 
     /** The server works on one request at a time, in the order of their arrival, also on those that their client has given up. */
-    private static Start startOnOverloadedServer(UnaryOperator<Controller<Crowd.Spec, Crowd.Status>> limit, Duration perRequest) {
+    private static Start startOnOverloadedServer(
+            UnaryOperator<Controller<Crowd.Spec, Crowd.Status>> limit, Duration perRequest) {
         try (var crowd = new Crowd()) {
-            
+
             elect(crowd);
             crowd.start(scheduler -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
             long leaders = countLeaders(crowd);
@@ -172,12 +166,13 @@ class SlowApiServerTest {
     @ParameterizedTest
     @ValueSource(ints = {30, 100, 200, 400})
     void anOverloadedServerIsNoWorseOffThanWithFourWorkers(int millisPerRequest) {
-        Start limited = startOnOverloadedServer(controller -> controller.workers(4), Duration.ofMillis(millisPerRequest));
+        Start limited =
+                startOnOverloadedServer(controller -> controller.workers(4), Duration.ofMillis(millisPerRequest));
         Start usual = startOnOverloadedServer(controller -> controller, Duration.ofMillis(millisPerRequest));
 
         assertThat(limited.took()).isLessThan(ofMinutes(10));
         assertThat(usual.leaders()).isLessThanOrEqualTo(limited.leaders());
-        // this model charges as much for a probe as for a write
+
         assertThat(usual.took())
                 .isLessThanOrEqualTo(limited.took().multipliedBy(105).dividedBy(100));
     }

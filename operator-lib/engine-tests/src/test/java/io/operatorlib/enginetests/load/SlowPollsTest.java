@@ -1,6 +1,5 @@
 package io.operatorlib.enginetests.load;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.operatorlib.enginetests.load.Crowd.APP;
 import static io.operatorlib.enginetests.load.Crowd.OTHER;
 import static java.time.Duration.ofDays;
@@ -15,12 +14,14 @@ import io.operatorlib.Plan;
 import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
 import io.operatorlib.enginetests.load.Server.Health;
+import io.operatorlib.internal.engine.polls.ExternalStatePoller;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
 
@@ -66,8 +67,8 @@ class SlowPollsTest {
 
     @ParameterizedTest
     @CsvSource({"HANGS, 0", "SLOW, 4", "BLOCKS, 60"})
-    void aChangeShowsWithinTwoRoundsBesideThreeHundredSlowPolls(Health health, int seconds) {
-        start(300, controller -> controller);
+    void aChangeShowsWithinTwoRoundsBesideThreeHundredSlowServers(Health health, int seconds) {
+        start(300, Controller::serverPerResource);
         server.fallSick(health, ofSeconds(seconds));
         crowd.pass(10);
 
@@ -85,7 +86,7 @@ class SlowPollsTest {
     @Test
     @ShortCase
     void pollsThatIgnoreTheirInterruptCauseNoRestartAndKeepOneThreadEach() {
-        start(40, controller -> controller);
+        start(40, Controller::serverPerResource);
         server.fallSick(Health.BLOCKS, ofSeconds(60));
 
         assertThat(crowd.countUnhealthySeconds(600)).isZero();
@@ -94,8 +95,33 @@ class SlowPollsTest {
     }
 
     @Test
-    void pollsThatNeverEndCauseARestartAfterSomeMinutes() {
-        start(40, controller -> controller);
+    @ShortCase
+    void aSharedServerWithACapacityAnswersEveryPollInTime() {
+        start(300, controller -> controller);
+
+        server.fallSick(Health.LIMITED, Duration.ofMillis(100));
+        crowd.pass(60);
+
+        assertThat(server.lost).isZero();
+        assertThat(server.mostOpen).isLessThanOrEqualTo(ExternalStatePoller.PLACES);
+        assertThat(crowd.countReady()).isEqualTo(301);
+    }
+
+    @Test
+    void anEditIsPolledWhileASharedServerHoldsAllPlaces() {
+        start(300, controller -> controller);
+        server.fallSick(Health.BLOCKS, ofSeconds(60));
+        crowd.pass(20);
+
+        assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
+        assertThat(crowd.cluster.isReady(APP, OTHER)).isTrue();
+        assertThat(server.mostOpen).isEqualTo(ExternalStatePoller.PLACES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pollsThatNeverEndCauseARestartAfterSomeMinutes(boolean serverPerResource) {
+        start(40, controller -> serverPerResource ? controller.serverPerResource() : controller);
         server.fallSick(Health.BLOCKS, ofDays(1));
 
         assertThat(crowd.time(() -> !crowd.operator().healthy())).isBetween(ofMinutes(5), ofMinutes(6));
@@ -131,8 +157,8 @@ class SlowPollsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 8, 20})
-    void aStatedNumberOfPollsIsAHardLimitAlsoForThoseAfterTheirDeadline( int limit) {
-        
+    void aStatedNumberOfPollsIsAHardLimitAlsoForThoseAfterTheirDeadline(int limit) {
+
         start(40, controller -> controller.concurrentPolls(limit));
         server.fallSick(Health.BLOCKS, ofSeconds(20));
 

@@ -4,10 +4,7 @@ import java.time.Duration;
 
 /** The times after which a call counts as waiting, and as hanging for good. */
 public final class CallTimes {
-    /**
-     * A usual reconcile or poll ends within this time. It also limits how fast a slow server gets more calls: each place begins four of
-     * them in a second.
-     */
+    /** A usual reconcile or poll ends within this time. */
     public static final Duration SLOW = Duration.ofMillis(250);
 
     /**

@@ -3,7 +3,7 @@ package io.operatorlib.internal.engine.plan;
 import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.objects.StepTargets;
-import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.steps.Step;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the {@linkplain Step.Together groups} of one plan.
  *
  * <p><b>Flow.</b> When the executor reaches the first apply of a group, all are prepared in turn, and those with work left get a thread
- * each, unless the operator is short of threads. The executor then takes their results in the order of the plan, as if it had sent them one by one.
+ * each, unless the operator is short of memory. The executor then takes their results in the order of the plan, as if it had sent them one by one.
  *
  * <p><b>Guarantees.</b> Each request passes the attempt's own checks and the fence. No request outlives the step, even after an interrupt,
  * so a worker that has ended writes nothing.
@@ -33,14 +33,14 @@ final class ConcurrentApplies {
     private final ReconcileAttempt attempt;
     private final StepTargets targets;
     private final ReusedThreads threads;
-    private final ThreadCeiling ceiling;
+    private final ExtraMemory extraMemory;
     private final Queue<Apply> sent = new ArrayDeque<>();
 
-    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, ReusedThreads threads, ThreadCeiling ceiling) {
+    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, ReusedThreads threads, ExtraMemory extraMemory) {
         this.attempt = attempt;
         this.targets = targets;
         this.threads = threads;
-        this.ceiling = ceiling;
+        this.extraMemory = extraMemory;
     }
 
     /**
@@ -84,7 +84,7 @@ final class ConcurrentApplies {
     }
 
     private void runAll(List<Runnable> work) throws InterruptedException {
-        if (work.size() <= 1 || !ceiling.addOptional(work.size())) {
+        if (work.size() <= 1 || !extraMemory.reserve(work.size() * ExtraMemory.OF_THREAD)) {
             work.forEach(Runnable::run);
             return;
         }
@@ -92,7 +92,7 @@ final class ConcurrentApplies {
         try {
             work.forEach(each -> tasks.add(threads.fork(() -> runCounted(each))));
         } finally {
-            ceiling.remove(work.size() - tasks.size());
+            extraMemory.release((work.size() - tasks.size()) * ExtraMemory.OF_THREAD);
             joinAll(tasks);
         }
     }
@@ -101,7 +101,7 @@ final class ConcurrentApplies {
         try {
             apply.run();
         } finally {
-            ceiling.remove(1);
+            extraMemory.release(ExtraMemory.OF_THREAD);
         }
     }
 

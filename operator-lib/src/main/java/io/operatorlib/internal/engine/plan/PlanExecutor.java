@@ -15,7 +15,7 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.observe.Snapshot;
-import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.records.InheritedValues;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
@@ -71,7 +71,7 @@ public final class PlanExecutor<S, T> {
             ActionListener listener,
             Scheduler scheduler,
             ReusedThreads applyThreads,
-            ThreadCeiling ceiling) {
+            ExtraMemory extraMemory) {
         ObjectWriter objects = runner.objects();
         this.reconciler = controller.reconciler();
 
@@ -84,7 +84,7 @@ public final class PlanExecutor<S, T> {
                 listener,
                 scheduler,
                 applyThreads,
-                ceiling);
+                extraMemory);
     }
 
     /**

@@ -12,7 +12,7 @@ import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
 import io.operatorlib.internal.engine.observe.Snapshot;
-import io.operatorlib.internal.engine.places.ThreadCeiling;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.steps.PlanTree;
@@ -62,7 +62,7 @@ final class PlanRun<S, T> {
             ActionListener listener,
             Scheduler scheduler,
             ReusedThreads applyThreads,
-            ThreadCeiling ceiling) {}
+            ExtraMemory extraMemory) {}
 
     /** @param unrecorded see {@link #findUnrecordedActions} */
     PlanRun(
@@ -77,7 +77,7 @@ final class PlanRun<S, T> {
         this.plan = plan;
         this.tree = new PlanTree(ValueInternals.stepsOf(plan));
         this.group = new ConcurrentApplies(
-                attempt, services.runner().objects().targets(), services.applyThreads(), services.ceiling());
+                attempt, services.runner().objects().targets(), services.applyThreads(), services.extraMemory());
         this.actions = PlannedAction.in(tree, from.meta().deleting());
 
         this.pruned = services.pruner().prunedBy(tree.findAll(Step.Prune.class));

@@ -77,7 +77,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private final PollMonitor monitor;
     private final ExternalStateTable table;
     private final RepeatedActions repeatedActions = new RepeatedActions();
-    private final PlaceRules places;
+
     private final ListingTurns<S, T> turns;
     private final Scheduler.Gate gate;
     private volatile boolean stopped;
@@ -96,7 +96,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             PlaceRules places) {
         this.monitor = monitor;
         this.table = new ExternalStateTable(retries, places, this::report);
-        this.places = places;
+
         this.turns = new ListingTurns<>(places.places(), table, scheduler);
         controller.polls().forEach(declared -> {
             polls.put(declared.type(), declared);
@@ -349,7 +349,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                 long now = scheduler.nanoTime();
                 giveUp(now);
                 long atMost = Math.min(turns.endGrace(now), IDLE_WAIT.toNanos());
-                updatePlaces(now);
+                table.updatePlaces(now, this::hasOwnLimit);
                 for (var next = table.begin(now); next.isPresent(); next = table.begin(now)) {
                     start(next.get());
                 }
@@ -361,16 +361,14 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         table.inFlight().forEach(Poll::interrupt);
     }
 
-    /** Polls that need the API server keep their places while it is overloaded, as reconciles do. */
-    private void updatePlaces(long now) {
-        boolean overloaded = table.findWaitingInPlace(now, this::usesApiServer)
-                .filter(poll -> !places.overflow().orElseThrow().admitsCallOfApiServer(poll.slot.key()))
-                .isPresent();
-        table.updatePlaces(now, poll -> !(overloaded && usesApiServer(poll)));
-    }
-
-    private boolean usesApiServer(Poll poll) {
-        return declarationOf(poll).usesApiServer();
+    /**
+     * Tells whether the server of a poll is protected without the places. An external system limits the listings at each of its servers, and a
+     * resource's own server gets one poll of a type at a time. All resources read their objects from the same API server.
+     */
+    private boolean hasOwnLimit(Poll poll) {
+        DeclaredPoll<S, T> declared = declarationOf(poll);
+        return declared.source() instanceof DeclaredPoll.ExternalObjects
+                || (controller.serverPerResource() && !declared.readsObjects());
     }
 
     private DeclaredPoll<S, T> declarationOf(Poll poll) {
@@ -437,6 +435,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         Slot slot = poll.slot;
         var declared = declarationOf(poll);
         poll.spec = resource.specFingerprint();
+        poll.bytesOfJson = resource.length();
         @Nullable Observed<S, T> seen = null;
         Polled state;
         try {

@@ -12,7 +12,9 @@ import io.operatorlib.internal.engine.polls.Poll.Outlook;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.DelayQueue;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -54,11 +56,17 @@ final class ExternalStateTable {
     /** A changed input is used at once, but one that always changes costs a poll in ten seconds. */
     private static final Backoff CHANGING_INPUTS = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(10));
 
+    /** Only the newest edits can get the places for edits. Earlier ones are a crowd, and wait for their turn. */
+    private static final int NEWEST_EDITS = 16;
+
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
 
     /** The slots that are due, but whose outlook the places did not admit. */
     private final Map<Outlook, Set<Slot>> deferred = new EnumMap<>(Outlook.class);
+
+    /** The newest first. */
+    private final Deque<Slot> edits = new ArrayDeque<>();
 
     private final Set<Poll> inFlight = new LinkedHashSet<>();
     private final Optional<Backoff> retries;
@@ -238,6 +246,10 @@ final class ExternalStateTable {
         var entry = entries.get(slot);
         if (entry != null && entry.editedAt == null) {
             entry.editedAt = now;
+            edits.addFirst(slot);
+            if (edits.size() > NEWEST_EDITS) {
+                edits.removeLast();
+            }
         }
         refresh(slot, now);
     }
@@ -339,11 +351,6 @@ final class ExternalStateTable {
         return entry != null && (entry.reports || entry.shown.equals(AFTER_ACTION));
     }
 
-    /** See {@link PollPlaces#findWaitingInPlace}. */
-    synchronized Optional<Poll> findWaitingInPlace(long now, Predicate<Poll> matches) {
-        return places.findWaitingInPlace(now, matches);
-    }
-
     /** See {@link PollPlaces#update}. */
     synchronized void updatePlaces(long now, Predicate<Poll> mayLeave) {
         places.update(now, mayLeave);
@@ -352,7 +359,7 @@ final class ExternalStateTable {
     /** Begins the next poll that is due, unless no place is free. */
     synchronized Optional<Poll> begin(long now) {
         if (!places.hasRoom()) {
-            return Optional.empty();
+            return beginForEdit(now);
         }
         for (Optional<Slot> next = takeNext(now); next.isPresent(); next = takeNext(now)) {
             Slot slot = next.get();
@@ -364,6 +371,19 @@ final class ExternalStateTable {
                 return Optional.of(begin(slot, entry, now));
             }
             due.put(slot, blockedUntil);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Poll> beginForEdit(long now) {
+        while (!edits.isEmpty() && places.hasRoomForEdit(now)) {
+            Slot slot = edits.removeFirst();
+            var entry = entries.get(slot);
+            if (entry != null && entry.editedAt != null && entry.poll == null && !entry.acting && !entry.postponed) {
+                removeDue(slot);
+                entry.awaitsBlocked = false;
+                return Optional.of(begin(slot, entry, now));
+            }
         }
         return Optional.empty();
     }

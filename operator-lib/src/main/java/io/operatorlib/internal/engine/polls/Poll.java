@@ -37,6 +37,9 @@ final class Poll {
     /** The fingerprint of the spec that the poll has seen. */
     volatile @Nullable Long spec;
 
+    /** The length of the resource that the poll has seen. */
+    volatile int bytesOfJson;
+
     /** What is shown in place of a failure. */
     volatile @Nullable Polled substitute;
 

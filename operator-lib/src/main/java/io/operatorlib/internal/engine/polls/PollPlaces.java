@@ -1,11 +1,13 @@
 package io.operatorlib.internal.engine.polls;
 
 import io.operatorlib.internal.engine.places.CallTimes;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.places.PlaceRules;
-import io.operatorlib.internal.engine.places.ThreadCeiling;
 import io.operatorlib.internal.engine.polls.Poll.Outlook;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,16 +16,26 @@ import java.util.stream.Stream;
 /**
  * Counts the polls of one controller whose threads still run, and decides whether another one may begin. Not thread-safe.
  *
- * <p><b>Flow.</b> A poll takes a place, and leaves it when its thread ends. If the {@link PlaceRules} have an overflow, a waiting poll leaves
- * earlier: it moves under the operator's ceiling, if there is room.
+ * <p><b>Flow.</b> A poll takes a place, and leaves it when its thread ends. So a slow server gets no more polls than a quick one. Unless the
+ * {@link PlaceRules} are a hard limit, there are two exceptions:
+ *
+ * <ol>
+ *   <li>A waiting poll leaves its place early if something else protects its server, and if there is {@link ExtraMemory} for it.
+ *   <li>The polls of edits have {@value #FOR_EDITS} further places, which open while all others are taken and one of them waits.
+ * </ol>
  */
 final class PollPlaces {
     /** Each stuck poll may hold its thread forever. So many are a reason to restart the operator. */
     static final int MOST_STUCK = 32;
 
+    /** An edit needs a poll of each type, and few controllers have more types that call a shared server. */
+    private static final int FOR_EDITS = 2;
+
     private final PlaceRules rules;
     private final Set<Poll> placed = new LinkedHashSet<>();
-    private final Set<Poll> underCeiling = new LinkedHashSet<>();
+    /** The polls that have left their places, with the memory that is reserved for each. */
+    private final Map<Poll, Long> displaced = new LinkedHashMap<>();
+
     private final Set<Poll> overdue = new LinkedHashSet<>();
     private final Set<Poll> stuck = new LinkedHashSet<>();
 
@@ -35,12 +47,18 @@ final class PollPlaces {
         return placed.size() < rules.places();
     }
 
+    boolean hasRoomForEdit(long now) {
+        return rules.extras().isPresent()
+                && placed.size() < rules.places() + FOR_EDITS
+                && placed.stream().anyMatch(poll -> isWaiting(poll, now));
+    }
+
     /**
      * Tells whether a poll may take one of the free places.
      *
      * <ol>
      *   <li>Retries leave half of the places to others, because a server that is down often fails only by a timeout.
-     *   <li>Where waiting polls give up their places, slow polls and retries together leave a quarter. Otherwise each quick poll would
+     *   <li>Without a stated limit, slow polls and retries together leave a quarter. Otherwise each quick poll would
      *       queue behind a whole round of slow ones, and a failover that takes ten polls would take ten rounds.
      * </ol>
      */
@@ -49,7 +67,7 @@ final class PollPlaces {
             return false;
         }
         return outlook == Outlook.QUICK
-                || rules.overflow().isEmpty()
+                || rules.extras().isEmpty()
                 || count(other -> other != Outlook.QUICK) < rules.places() - rules.places() / 4;
     }
 
@@ -63,7 +81,7 @@ final class PollPlaces {
 
     /** Notes that a poll has exceeded its deadline, and returns whether its thread still runs. */
     boolean noteOverdue(Poll poll) {
-        if (!placed.contains(poll) && !underCeiling.contains(poll)) {
+        if (!placed.contains(poll) && !displaced.containsKey(poll)) {
             return false;
         }
         overdue.add(poll);
@@ -75,28 +93,20 @@ final class PollPlaces {
         placed.remove(poll);
         overdue.remove(poll);
         stuck.remove(poll);
-        if (underCeiling.remove(poll)) {
-            ceiling().remove(1);
-        }
-    }
-
-    /** A poll that matches, is waiting, and could give up its place. */
-    Optional<Poll> findWaitingInPlace(long now, Predicate<Poll> matches) {
-        if (rules.overflow().isEmpty()) {
-            return Optional.empty();
-        }
-        return placed.stream()
-                .filter(poll -> isWaiting(poll, now) && matches.test(poll))
-                .findFirst();
+        Optional.ofNullable(displaced.remove(poll))
+                .ifPresent(bytes -> rules.extras().orElseThrow().release(bytes));
     }
 
     /** Takes the places from the waiting polls that may leave them, and finds those that have become stuck. */
     void update(long now, Predicate<Poll> mayLeave) {
-        if (rules.overflow().isPresent()) {
+        if (rules.extras().isPresent()) {
             for (Poll poll : List.copyOf(placed)) {
-                if (isWaiting(poll, now) && mayLeave.test(poll) && ceiling().addWaitingCall()) {
+                long bytes = ExtraMemory.estimate(poll.bytesOfJson);
+                if (isWaiting(poll, now)
+                        && mayLeave.test(poll)
+                        && rules.extras().get().reserve(bytes)) {
                     placed.remove(poll);
-                    underCeiling.add(poll);
+                    displaced.put(poll, bytes);
                 }
             }
         }
@@ -112,9 +122,9 @@ final class PollPlaces {
     long untilUpdate(long now, boolean placeNeeded) {
         long until =
                 overdue.stream().mapToLong(poll -> untilStuck(poll, now)).min().orElse(Long.MAX_VALUE);
-        if (placeNeeded && rules.overflow().isPresent()) {
+        if (placeNeeded && rules.extras().isPresent()) {
             for (Poll poll : placed) {
-                // nothing tells when a poll that could not leave its place can do so
+                // nothing tells when there is memory for a poll that could not leave its place
                 long waited = isWaiting(poll, now) ? 0 : now - poll.began;
                 until = Math.min(until, CallTimes.SLOW.toNanos() - waited);
             }
@@ -122,15 +132,16 @@ final class PollPlaces {
         return until;
     }
 
-    /** With a stated limit, polls have also stopped for good if a stuck one holds each place. */
+    /** Stuck polls may also hold the places: all of a stated limit, or else the half without which no failed poll is tried again. */
     boolean areTooManyStuck() {
-        boolean keepPlaces = rules.overflow().isEmpty();
-        return stuck.size() >= (keepPlaces ? Math.min(rules.places(), MOST_STUCK) : MOST_STUCK);
+        long inPlaces = stuck.stream().filter(placed::contains).count();
+        return stuck.size() >= MOST_STUCK
+                || inPlaces >= (rules.extras().isEmpty() ? rules.places() : rules.places() / 2);
     }
 
     /** The polls that are waiting, with or without a place. */
     List<Poll> listWaiting(long now) {
-        return Stream.of(stuck, underCeiling, placed)
+        return Stream.of(stuck, displaced.keySet(), placed)
                 .flatMap(Set::stream)
                 .distinct()
                 .filter(poll -> isWaiting(poll, now))
@@ -143,9 +154,5 @@ final class PollPlaces {
 
     private static long untilStuck(Poll poll, long now) {
         return poll.deadline + CallTimes.STUCK.toNanos() - now;
-    }
-
-    private ThreadCeiling ceiling() {
-        return rules.overflow().orElseThrow().ceiling();
     }
 }

@@ -53,6 +53,11 @@ public final class WriteTurns {
         return true;
     }
 
+    /** Tells whether the running reconcile of a resource has a place at a server. */
+    public boolean hasTurn(ResourceKey resource) {
+        return inUse.containsKey(resource);
+    }
+
     /** Ends all turns of a resource. It stays in its lines. */
     public void leave(ResourceKey resource) {
         inUse.remove(resource);

@@ -1,0 +1,36 @@
+package io.operatorlib.internal.engine.places;
+
+/**
+ * Limits the memory that an operator's calls hold beside the places of its controllers. A call that does not fit now waits for a place, or keeps the
+ * one that it has.
+ */
+public final class ExtraMemory {
+    /** A third of the heap that the generated manifest gives an operator. The caches, the places and the webhooks need the rest. */
+    static final long BYTES = 64L << 20;
+
+    /** What a call holds on the heap whatever its resource, mostly the buffers of its TLS connection. Its thread takes as much again outside the heap. */
+    public static final long OF_THREAD = 128L << 10;
+
+    /** A waiting reconcile holds its resource as text, as a tree and as the author's classes. Free-form JSON was measured with this factor. */
+    private static final int PER_BYTE_OF_JSON = 15;
+
+    private long used;
+
+    /** What a call holds for a resource whose JSON has so many bytes. */
+    public static long estimate(int bytesOfJson) {
+        return OF_THREAD + (long) PER_BYTE_OF_JSON * bytesOfJson;
+    }
+
+    /** Counts memory, and returns false if there is no room for it. */
+    public synchronized boolean reserve(long bytes) {
+        if (used + bytes > BYTES) {
+            return false;
+        }
+        used += bytes;
+        return true;
+    }
+
+    public synchronized void release(long bytes) {
+        used -= bytes;
+    }
+}

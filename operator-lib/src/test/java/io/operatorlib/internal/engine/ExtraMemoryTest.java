@@ -1,0 +1,32 @@
+package io.operatorlib.internal.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.operatorlib.internal.engine.places.ExtraMemory;
+import org.junit.jupiter.api.Test;
+
+class ExtraMemoryTest {
+    private final ExtraMemory memory = new ExtraMemory();
+
+    private int fill(int bytesOfJson) {
+        int calls = 0;
+        while (memory.reserve(ExtraMemory.estimate(bytesOfJson))) {
+            calls++;
+        }
+        return calls;
+    }
+
+    @Test
+    void hundredsOfSmallResourcesFit() {
+        assertThat(fill(2_000)).isBetween(400, 500);
+    }
+
+    @Test
+    void fewLargeResourcesFitAndTheirRoomIsFreeAgainAfterwards() {
+        assertThat(fill(1_000_000)).isEqualTo(4);
+
+        memory.release(ExtraMemory.estimate(1_000_000));
+
+        assertThat(fill(1_000_000)).isEqualTo(1);
+    }
+}

@@ -46,6 +46,7 @@ public final class ContinuousBackup {
                 .looksUp(
                         V1PersistentVolumeClaim.class,
                         seen -> findClaim(seen.spec()).map(Set::of).orElse(Set.of()))
+                .serverPerResource()
                 .polls(UploaderState.class, UploaderState::interval, seen -> UploaderState.poll(seen, uploaders));
     }
 

@@ -31,7 +31,9 @@ class ArchitecturePictureTest {
 
     @BeforeEach
     void readPicture() throws Exception {
-        picture = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new File("../docs/pictures/layers.svg"));
+        picture = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(new File("../docs/pictures/layers.svg"));
         for (Element line : find("//text[@class='name']")) {
             for (String name : line.getTextContent().split(", ?")) {
                 boxByName.put("io.operatorlib." + name, ((Element) line.getParentNode()).getAttribute("id"));
@@ -41,7 +43,9 @@ class ArchitecturePictureTest {
 
     @Test
     void eachNameInABoxIsAClassOrAPackage() {
-        assertThat(boxByName.keySet()).isNotEmpty().allMatch(name -> CLASSES.contain(name) || CLASSES.containPackage(name));
+        assertThat(boxByName.keySet())
+                .isNotEmpty()
+                .allMatch(name -> CLASSES.contain(name) || CLASSES.containPackage(name));
     }
 
     @Test
@@ -49,9 +53,10 @@ class ArchitecturePictureTest {
         var dependencies = new TreeSet<String>();
         for (JavaClass type : CLASSES) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                findBox(type).ifPresent(from -> findBox(dependency.getTargetClass())
-                        .filter(to -> !to.equals(from))
-                        .ifPresent(to -> dependencies.add(from + " uses " + to)));
+                findBox(type)
+                        .ifPresent(from -> findBox(dependency.getTargetClass())
+                                .filter(to -> !to.equals(from))
+                                .ifPresent(to -> dependencies.add(from + " uses " + to)));
             }
         }
 
@@ -94,6 +99,8 @@ class ArchitecturePictureTest {
 
     private List<Element> find(String path) throws Exception {
         var nodes = (NodeList) XPathFactory.newInstance().newXPath().evaluate(path, picture, XPathConstants.NODESET);
-        return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i)).toList();
+        return IntStream.range(0, nodes.getLength())
+                .mapToObj(i -> (Element) nodes.item(i))
+                .toList();
     }
 }

@@ -14,7 +14,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-
 import io.operatorlib.KubeApis;
 import io.operatorlib.internal.InternalApi;
 import java.util.ArrayList;
@@ -30,7 +29,6 @@ class LayersTest {
 
     /** What a signature that users see must not mention. */
     private static final Set<String> HIDDEN = Set.of("okhttp3.", "com.google.gson.", "io.operatorlib.internal.");
-
 
     private static final String INTERNAL = "io.operatorlib.internal";
 
@@ -55,7 +53,7 @@ class LayersTest {
         for (JavaClass type : CLASSES) {
             if (type.getPackageName().startsWith("io.operatorlib.internal")
                     || type.isAnnotatedWith(InternalApi.class) // a hidden bridge, which no user sees
-|| !type.getModifiers().contains(JavaModifier.PUBLIC)) {
+                    || !type.getModifiers().contains(JavaModifier.PUBLIC)) {
                 continue;
             }
             for (JavaCodeUnit unit : type.getCodeUnits()) {
@@ -130,7 +128,6 @@ class LayersTest {
                 .resideInAnyPackage("io.operatorlib.internal.engine..", "io.operatorlib.internal.http..")
                 .check(CLASSES);
     }
-
 
     @Test
     void everyLoggerAlsoWorksWithoutABackend() {

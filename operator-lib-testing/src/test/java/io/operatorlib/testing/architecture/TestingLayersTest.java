@@ -63,12 +63,7 @@ class TestingLayersTest {
                         .because("a proxy forwards bytes of any protocol"),
                 independent("io.operatorlib.testing.apiproxy..", CLUSTER, CONTRACT, "io.operatorlib.testing.chaos..")
                         .because("a proxy works in front of any API server"),
-                independent(
-                                "io.operatorlib.testing.cluster.kubelet..",
-                                CORE,
-                                HTTP,
-                                PROCESS,
-                                SIMULATION)
+                independent("io.operatorlib.testing.cluster.kubelet..", CORE, HTTP, PROCESS, SIMULATION)
                         .because("a kubelet is a client of any API server, on any runtime"),
                 independent(
                                 "io.operatorlib.testing.cluster.controllers..",

@@ -1,9 +1,9 @@
 package io.operatorlib.testing.cluster;
 
 import io.operatorlib.ResourceKey;
+import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import io.operatorlib.testing.cluster.kubelet.KubeletSettings.ApiAccess;
 import io.operatorlib.testing.cluster.kubelet.Routes;
-import io.operatorlib.testing.cluster.kubelet.AddressPool;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;

@@ -91,7 +91,6 @@ public final class LoopMetrics implements QueueMetrics {
         this.waited = timer("workqueue.queue.duration", queue);
         this.worked = timer("workqueue.work.duration", queue);
         this.forgotten = counter("operatorlib.objects.forgotten", controller);
-        
     }
 
     /**

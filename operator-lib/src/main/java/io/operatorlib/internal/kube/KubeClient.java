@@ -1,6 +1,7 @@
 package io.operatorlib.internal.kube;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
 import io.operatorlib.PodClient;
@@ -31,7 +32,7 @@ public final class KubeClient {
     public static final int PAGE = 500;
 
     static final String JSON = "application/json";
-    static final String APPLY = "application/apply-patch+yaml"; // JSON is valid YAML
+    static final String APPLY = "application/apply-patch+yaml";
     static final String MERGE_PATCH = "application/merge-patch+json";
     static final String JSON_PATCH = "application/json-patch+json";
 
@@ -229,18 +230,20 @@ public final class KubeClient {
     public JsonObject create(KindRef kind, String namespace, JsonObject object, String fieldManager) {
         return write(
                 kind,
-                located -> send(ApiRequest.of(Method.POST, located.collection(namespace))
-                        .with("fieldManager", fieldManager)
-                        .withBody(JSON, typed(kind, object).toString())));
+                located -> send(
+                        ApiRequest.of(Method.POST, located.collection(namespace)).with("fieldManager", fieldManager),
+                        JSON,
+                        typed(kind, object)));
     }
 
     /** Replaces an object; its {@code metadata.resourceVersion} must be the one that was read. */
     public JsonObject replace(KindRef kind, ResourceKey key, JsonObject object, String fieldManager) {
         return write(
                 kind,
-                located -> send(ApiRequest.of(Method.PUT, located.path(key))
-                        .with("fieldManager", fieldManager)
-                        .withBody(JSON, typed(kind, object).toString())));
+                located -> send(
+                        ApiRequest.of(Method.PUT, located.path(key)).with("fieldManager", fieldManager),
+                        JSON,
+                        typed(kind, object)));
     }
 
     /** Server-side apply. */
@@ -253,11 +256,13 @@ public final class KubeClient {
             KindRef kind, ResourceKey key, String subresource, JsonObject object, String fieldManager, boolean force) {
         return write(
                 kind,
-                located -> send(ApiRequest.of(Method.PATCH, located.path(key, subresource))
-                        .with("fieldManager", fieldManager)
-                        .with("force", String.valueOf(force))
-                        .with(VALIDATION, "Ignore")
-                        .withBody(APPLY, typed(kind, object).toString())));
+                located -> send(
+                        ApiRequest.of(Method.PATCH, located.path(key, subresource))
+                                .with("fieldManager", fieldManager)
+                                .with("force", String.valueOf(force))
+                                .with(VALIDATION, "Ignore"),
+                        APPLY,
+                        typed(kind, object)));
     }
 
     /**
@@ -273,9 +278,10 @@ public final class KubeClient {
             KindRef kind, ResourceKey key, String subresource, JsonObject patch, String fieldManager) {
         return write(
                 kind,
-                located -> send(ApiRequest.of(Method.PATCH, located.path(key, subresource))
-                        .with("fieldManager", fieldManager)
-                        .withBody(MERGE_PATCH, patch.toString())));
+                located -> send(
+                        ApiRequest.of(Method.PATCH, located.path(key, subresource)).with("fieldManager", fieldManager),
+                        MERGE_PATCH,
+                        patch));
     }
 
     /** Applies a JSON patch (RFC 6902). If a {@code test} fails, the server answers 422. */
@@ -283,10 +289,12 @@ public final class KubeClient {
             KindRef kind, ResourceKey key, String subresource, JsonArray operations, String fieldManager) {
         return write(
                 kind,
-                located -> send(ApiRequest.of(Method.PATCH, located.path(key, subresource))
-                        .with("fieldManager", fieldManager)
-                        .with(VALIDATION, "Ignore")
-                        .withBody(JSON_PATCH, operations.toString())));
+                located -> send(
+                        ApiRequest.of(Method.PATCH, located.path(key, subresource))
+                                .with("fieldManager", fieldManager)
+                                .with(VALIDATION, "Ignore"),
+                        JSON_PATCH,
+                        operations));
     }
 
     /**
@@ -308,6 +316,10 @@ public final class KubeClient {
             }
             throw e;
         }
+    }
+
+    private JsonObject send(ApiRequest request, String mediaType, JsonElement body) {
+        return send(JsonBody.attach(request, mediaType, body));
     }
 
     /** Sends a request whose reply is one JSON object. */

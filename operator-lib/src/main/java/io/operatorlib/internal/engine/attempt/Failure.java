@@ -7,6 +7,7 @@ import io.operatorlib.Outcome.Cause;
 import io.operatorlib.PodClientException;
 import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.engine.observe.UndecodableException;
+import io.operatorlib.internal.json.Surrogates;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
 import io.operatorlib.internal.kube.Texts;
@@ -49,10 +50,10 @@ public record Failure(StepFailure what, Duration atLeast) {
 
     /** A failure whose reason is a word; any other text becomes a part of the message. */
     public static Failure of(StepName step, Cause cause, String reason, String message) {
-        StepFailure what = Texts.isReason(reason)
-                ? new StepFailure(step, cause, reason, message, /* alone= */ true)
-                : new StepFailure(
-                        step, cause, "Failed", reason.isEmpty() ? message : reason + ": " + message, /* alone= */ true);
+        boolean word = Texts.isReason(reason);
+        String text = word || reason.isEmpty() ? message : reason + ": " + message;
+        // a status with a lone surrogate is refused, which would hide the failure
+        var what = new StepFailure(step, cause, word ? reason : "Failed", Surrogates.escapeLone(text), /* alone= */ true);
         return new Failure(what, Duration.ZERO);
     }
 

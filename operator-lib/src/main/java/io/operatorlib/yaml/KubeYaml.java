@@ -23,8 +23,8 @@ public final class KubeYaml {
      * The objects in YAML documents or in a stream of JSON objects, with the items of a list in its place. They consist of
      * maps, lists, strings, booleans, longs, doubles and nulls.
      *
-     * @throws IllegalArgumentException if the text is not valid, has a key twice, is larger than 256 MiB or nests deeper
-     *     than 200 levels; the message is one line
+     * @throws IllegalArgumentException if the text is not valid, has a key twice, is larger than 256 MiB, nests deeper
+     *     than 200 levels, or is no JSON and has a line of more than 4 MiB; the message is one line
      */
     public static List<Map<String, Object>> read(String text) {
         return YamlReader.STRICT.objects(text).stream().map(YamlReader::plain).toList();

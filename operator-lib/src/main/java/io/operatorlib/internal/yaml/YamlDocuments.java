@@ -28,6 +28,9 @@ final class YamlDocuments {
     /** What a value counts besides its text: about its bytes in memory. */
     private static final int VALUE_SIZE = 64;
 
+    /** SnakeYAML needs quadratic time for one long word or comment. No request to an API server can be this large. */
+    private static final int LONGEST_LINE_MIB = 4;
+
     private static final String TAGS = "tag:yaml.org,2002:";
 
     private final YamlReader rules;
@@ -38,6 +41,10 @@ final class YamlDocuments {
     private int line = 1;
 
     YamlDocuments(String text, YamlReader rules, int mostAliasedMiB) {
+        if (text.lines().anyMatch(each -> each.length() > LONGEST_LINE_MIB << 20)) {
+            throw new IllegalArgumentException(
+                    "it has a line of more than " + LONGEST_LINE_MIB + " MiB: break the line, or write the file as JSON");
+        }
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE); // the reader has checked the size
         this.rules = rules;

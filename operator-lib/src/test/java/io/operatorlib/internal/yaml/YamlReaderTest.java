@@ -109,6 +109,13 @@ class YamlReaderTest {
     }
 
     @Test
+    void aLineThatNoApiServerWouldAcceptIsRefusedBeforeItIsScanned() {
+        assertThatThrownBy(() -> KubeYaml.read("a: " + "x".repeat(5 << 20)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("a line of more than 4 MiB");
+    }
+
+    @Test
     void whatCannotBeReadIsRefusedWithItsLineAndWithoutItsValues() {
         var laughs = new StringBuilder("a0: &a0 [x]\n");
         for (int i = 1; i < 12; i++) {

@@ -38,7 +38,7 @@ record RecoveryAdvice(
                         buildRecovery(member).toString()));
     }
 
-    /** It ends with a manifest, which scripts that were written for earlier releases cut out of it. */
+    /** It ends with a manifest, which a user can copy. */
     String describe() {
         if (answering.isEmpty()) {
             return "No member answers: after a restart, and for a login, a member needs a quorum. "

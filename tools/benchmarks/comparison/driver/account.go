@@ -33,6 +33,10 @@ func (o *operator) useServiceAccount() {
 	check(os.WriteFile(o.kubeconfig, []byte(credentials.ReplaceAllLiteralString(administrator, "token: "+request.Status.Token)), 0o600))
 }
 
+// useAdministrator overrides --tokens. ServiceAccounts share the seats of one priority level, so the calls of one operator that
+// wait for a webhook would hold up the other operators.
+func (o *operator) useAdministrator() { o.kubeconfig = kubeconf }
+
 const flowControl = "/apis/flowcontrol.apiserver.k8s.io/v1/"
 
 // limitSeats sends all requests of the operator's ServiceAccount to a priority level of their own. It has the smallest share,

@@ -25,7 +25,7 @@ var (
 func newClient() *http.Client {
 	// The server closes an idle connection after 90 seconds, and a write that meets that moment fails.
 	return &http.Client{Transport: &http.Transport{
-		TLSClientConfig: tlsConfig, MaxIdleConnsPerHost: 16, DisableCompression: true, IdleConnTimeout: time.Minute}}
+		TLSClientConfig: tlsConfig, MaxIdleConnsPerHost: 64, DisableCompression: true, IdleConnTimeout: time.Minute}}
 }
 
 func loadKubeconfig() {
@@ -56,8 +56,8 @@ func loadKubeconfig() {
 	shared = newClient()
 }
 
-// open sends a request that has to succeed. The body of a PATCH is a merge patch.
-func open(c *http.Client, method, path, body string) io.ReadCloser {
+// send returns any reply. The body of a PATCH is a merge patch.
+func send(c *http.Client, method, path, body string) *http.Response {
 	req, err := http.NewRequest(method, server+path, strings.NewReader(body))
 	check(err)
 	req.Header.Set("Content-Type", "application/json")
@@ -66,6 +66,21 @@ func open(c *http.Client, method, path, body string) io.ReadCloser {
 	}
 	res, err := c.Do(req)
 	check(err)
+	return res
+}
+
+// isAccepted sends a request that the server may refuse.
+func isAccepted(method, path, body string) bool {
+	res := send(shared, method, path, body)
+	defer res.Body.Close()
+	_, err := io.Copy(io.Discard, res.Body)
+	check(err)
+	return res.StatusCode/100 == 2
+}
+
+// open sends a request that has to succeed.
+func open(c *http.Client, method, path, body string) io.ReadCloser {
+	res := send(c, method, path, body)
 	if res.StatusCode/100 != 2 {
 		reply, _ := io.ReadAll(res.Body)
 		fail("%s %s: %s %s", method, path, res.Status, reply)

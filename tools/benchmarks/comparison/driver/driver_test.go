@@ -1,10 +1,12 @@
 package main
 
 import (
+	"context"
 	"io"
 	"math"
 	"math/rand/v2"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -24,6 +26,63 @@ func TestRelayDelaysEachPacketOnce(t *testing.T) {
 		sender.Close()
 		if got, _ := io.ReadAll(receiver); string(got) != "abc" || time.Since(began) != 5*time.Millisecond {
 			t.Errorf("%q after %v", got, time.Since(began))
+		}
+	})
+}
+
+// reviewAtOnce opens so many calls, which give up after ten seconds, and returns how many are answered.
+func reviewAtOnce(review review, calls int) int {
+	answered := make(chan struct{}, calls)
+	var all sync.WaitGroup
+	for range calls {
+		all.Go(func() {
+			call, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+			defer cancel()
+			if review(call); call.Err() == nil {
+				answered <- struct{}{}
+			}
+		})
+	}
+	all.Wait()
+	return len(answered)
+}
+
+func TestSlowWebhookManagesFiveReviewsASecond(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		review := shareOneCore(reviewWork)
+		for _, calls := range []int{1, 4, 45} {
+			time.Sleep(time.Minute) // an idle core saves nothing up
+			began := time.Now()
+			if answered := reviewAtOnce(review, calls); answered != calls || time.Since(began) != time.Duration(calls)*time.Second/5 {
+				t.Errorf("%d of %d after %v", answered, calls, time.Since(began))
+			}
+		}
+	})
+}
+
+func TestSlowWebhookLosesTheWorkOfCallsThatTimeOut(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		review := shareOneCore(reviewWork)
+		if answered := reviewAtOnce(review, 60); answered != 0 {
+			t.Errorf("%d of 60 are answered, although each gets only 167 ms", answered)
+		}
+		if answered := reviewAtOnce(review, 45); answered != 45 {
+			t.Errorf("%d of 45 are answered afterwards", answered)
+		}
+	})
+}
+
+func TestSecondUserKeepsItsPaceAndCountsLateRefusals(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		stop := writeRegularly(2*time.Second, func() bool {
+			early := time.Since(began) < 3*time.Second
+			time.Sleep(10 * time.Second)
+			return early
+		})
+		time.Sleep(9 * time.Second)
+		if sent, refused := stop(); sent != 5 || refused != 3 {
+			t.Errorf("%v of %v are refused", refused, sent)
 		}
 	})
 }

@@ -30,6 +30,7 @@ type contender struct {
 
 var contenders = []contender{
 	{name: subject, program: "operator-lib"},
+	{name: "operator-lib-4", program: "operator-lib", workers: "4"},
 	{name: native, program: "native"},
 	{name: "go", program: "go", form: "careful"},
 	{name: "go-100", program: "go", form: "careful", workers: "100"},
@@ -45,7 +46,7 @@ var contenders = []contender{
 var (
 	options         = flag.NewFlagSet("run", flag.ExitOnError)
 	operatorsOption = options.String("operators", strings.Replace(strings.Join(contenderNames(), ","), native+",", "", 1), "the operators; also native, which needs GRAALVM_HOME")
-	scenariosOption = options.String("scenarios", "distant,unread-status,five-children,restart,one-child,start", "the scenarios; also compiled, cold, unrelated, soak, hanging-webhook, few-seats and few-slow-seats")
+	scenariosOption = options.String("scenarios", "distant,unread-status,five-children,restart,one-child,start", "the scenarios; also compiled, cold, unrelated, soak, hanging-webhook, slow-webhook, few-seats and few-slow-seats")
 	rounds          = options.Int("rounds", 30, "the measured batches of each operator; at least 2")
 	forks           = options.Int("forks", 1, "how often each scenario runs with new processes")
 	warmUp          = options.Int("warm-up", 20, "the batches before those")

@@ -46,6 +46,7 @@ var scenarios = []scenario{
 	{"unrelated", 1, 100, eightWorkers, "go,release", playUnrelated},
 	{"soak", 1, 5000, eightWorkers, "go", playSoak},
 	{"hanging-webhook", 1, 300, defaultWorkers, "go,go-100,josdk,josdk-100,release", playHangingWebhook},
+	{"slow-webhook", 1, 300, defaultWorkers, "operator-lib-4,go,go-100,josdk,release", playSlowWebhook},
 	{"few-seats", 1, 2000, defaultWorkers, "release", playFewSeats},
 	{"few-slow-seats", 1, 2000, defaultWorkers, "release", playFewSlowSeats},
 }

@@ -3,12 +3,14 @@
 package main
 
 import (
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
 	"io"
 	"log"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"sync"
@@ -17,21 +19,61 @@ import (
 
 const webhookConfigurations = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations"
 
-// webhook allows each write of a ConfigMap in one namespace, after a delay. It listens on loopback, and is registered with the
+// review takes the time that a webhook needs for one call. It ends early when the caller gives up.
+type review func(call context.Context)
+
+// delayBy is a webhook that takes the same time however many calls are open.
+func delayBy(delay time.Duration) review {
+	return func(call context.Context) { sleepUntil(call, time.Now().Add(delay)) }
+}
+
+// shareOneCore is a webhook whose open calls take turns on one core, until each has had so much of it. The turns of a call
+// that is given up are lost. The core is only a timetable, so it needs no CPU time, and a late timer does not slow it down.
+func shareOneCore(work time.Duration) review {
+	const turn = 10 * time.Millisecond
+	var mutex sync.Mutex
+	var bookedUntil time.Time
+	book := func(earliest time.Time) time.Time {
+		mutex.Lock()
+		defer mutex.Unlock()
+		if bookedUntil.Before(earliest) {
+			bookedUntil = earliest
+		}
+		bookedUntil = bookedUntil.Add(turn)
+		return bookedUntil
+	}
+	return func(call context.Context) {
+		for end, left := time.Now(), work; left > 0 && call.Err() == nil; left -= turn {
+			end = book(end)
+			sleepUntil(call, end)
+		}
+	}
+}
+
+func sleepUntil(call context.Context, end time.Time) {
+	select {
+	case <-time.After(time.Until(end)):
+	case <-call.Done():
+	}
+}
+
+// webhook allows each write of a ConfigMap in one namespace, after a review. It listens on loopback, and is registered with the
 // defaults of Kubernetes: the server waits ten seconds for it, and then refuses the write.
 type webhook struct {
 	name     string
 	listener *httptest.Server
-	removed  chan struct{}
+	release  context.CancelFunc // ends all reviews
 
 	mutex          sync.Mutex
-	delay          time.Duration
+	review         review
 	open, mostOpen int
 }
 
-func newWebhook(n *namespace, delay time.Duration) *webhook {
-	w := &webhook{name: n.id, removed: make(chan struct{})}
+func newWebhook(n *namespace, review review) *webhook {
+	registered, release := context.WithCancel(context.Background())
+	w := &webhook{name: n.id, release: release, review: delayBy(0)}
 	w.listener = httptest.NewUnstartedServer(w)
+	w.listener.Config.BaseContext = func(net.Listener) context.Context { return registered }
 	w.listener.Config.ErrorLog = log.New(io.Discard, "", 0) // the server drops connections that it has opened in vain
 	w.listener.StartTLS()
 	authority := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: w.listener.Certificate().Raw})
@@ -48,33 +90,29 @@ func newWebhook(n *namespace, delay time.Duration) *webhook {
 	}
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
-	w.delay, w.mostOpen = delay, 0
+	w.review, w.mostOpen = review, 0
 	return w
 }
 
 func (w *webhook) ServeHTTP(reply http.ResponseWriter, request *http.Request) {
-	var review struct{ Request struct{ UID string } }
+	var asked struct{ Request struct{ UID string } }
 	// only after the whole body does Go notice that the caller has given up
 	body, err := io.ReadAll(request.Body)
-	if err != nil || json.Unmarshal(body, &review) != nil {
+	if err != nil || json.Unmarshal(body, &asked) != nil {
 		http.Error(reply, "no review", http.StatusBadRequest)
 		return
 	}
 	w.mutex.Lock()
 	w.open++
 	w.mostOpen = max(w.mostOpen, w.open)
-	delay := w.delay
+	review := w.review
 	w.mutex.Unlock()
-	select {
-	case <-time.After(delay):
-	case <-request.Context().Done():
-	case <-w.removed:
-	}
+	review(request.Context())
 	w.mutex.Lock()
 	w.open--
 	w.mutex.Unlock()
 	reply.Header().Set("Content-Type", "application/json")
-	fmt.Fprintf(reply, `{"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview","response":{"uid":%q,"allowed":true}}`, review.Request.UID)
+	fmt.Fprintf(reply, `{"apiVersion":"admission.k8s.io/v1","kind":"AdmissionReview","response":{"uid":%q,"allowed":true}}`, asked.Request.UID)
 }
 
 // countMostOpen is the largest number of calls that were waiting at the same time.
@@ -86,6 +124,6 @@ func (w *webhook) countMostOpen() float64 {
 
 // remove answers the waiting calls. The listener stays, because the server needs a moment to forget the webhook.
 func (w *webhook) remove() {
-	close(w.removed)
+	w.release()
 	call("DELETE", webhookConfigurations+"/"+w.name, "")
 }

@@ -146,6 +146,11 @@ public final class FaultReport {
         throw new SimulationFailure(ThreadLines.moveToEnd(message.toString()));
     }
 
+    @Override
+    public String toString() {
+        return line();
+    }
+
     /**
      * A run that failed.
      *

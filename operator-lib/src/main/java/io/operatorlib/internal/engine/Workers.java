@@ -184,7 +184,7 @@ final class Workers {
             for (long ticket = registered.ticket(); task(me) == null; ticket = registered.ticket()) {
                 registered.await(ticket, REGISTRATION_WAIT);
             }
-            var key = me.only == null ? queue.take() : Optional.of(me.only);
+            var key = me.only == null ? queue.take() : Optional.of(me.only).filter(any -> !isStopping());
             while (key.isPresent() && serve(me, key.get())) {
                 key = queue.take();
             }
@@ -238,6 +238,11 @@ final class Workers {
             queue.done(key);
         }
         return attempt.state() == ReconcileAttempt.State.ENDED && hasPlace(me);
+    }
+
+    /** A stop that has begun before the task of an extra thread was known does not wait for that thread. */
+    private synchronized boolean isStopping() {
+        return stopping;
     }
 
     private synchronized boolean hasPlace(Worker worker) {
@@ -298,7 +303,7 @@ final class Workers {
             var worker = new Worker();
             worker.only = key;
             worker.reserved = calls.estimateMemory(key);
-            if (memory.reserve(worker.reserved)) {
+            if (memory.reserveForFreshKey(worker.reserved)) {
                 if (queue.takeIfReady(key)) {
                     fresh.beginExtra(key, now);
                     if (start(worker)) {

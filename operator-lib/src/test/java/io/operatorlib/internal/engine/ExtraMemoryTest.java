@@ -17,13 +17,14 @@ class ExtraMemoryTest {
     }
 
     @Test
-    void hundredsOfSmallResourcesFit() {
-        assertThat(fill(2_000)).isBetween(400, 500);
+    void hundredsOfSmallResourcesFitAndLeaveRoomForALargeFreshKey() {
+assertThat(fill(2_000)).isBetween(300, 400);
+assertThat(memory.reserveForFreshKey(ExtraMemory.estimate(1_000_000))).isTrue();
     }
 
     @Test
     void fewLargeResourcesFitAndTheirRoomIsFreeAgainAfterwards() {
-        assertThat(fill(1_000_000)).isEqualTo(4);
+        assertThat(fill(1_000_000)).isEqualTo(3);
 
         memory.release(ExtraMemory.estimate(1_000_000));
 

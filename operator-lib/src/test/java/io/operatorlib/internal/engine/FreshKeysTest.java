@@ -83,6 +83,32 @@ class FreshKeysTest {
     }
 
     @Test
+    void eventsElsewhereDoNotProlongTheBurstOfACrowd() {
+        proveCrowdSlow();
+        for (int i = 0; i < 10; i++) {
+            fresh.arrive(new ResourceKey("other", "busy" + i), Cause.EDIT, now);
+            pass(800);
+        }
+
+        fresh.arrive(USER, Cause.EDIT, now);
+        fresh.arrive(NEIGHBOUR, Cause.EDIT, now);
+
+        assertThat(listCandidates()).contains(USER);
+    }
+
+    @Test
+    void aBurstWhoseFirstKeyHasWaitedAndSucceededGoesOn() {
+        editCrowd();
+        ResourceKey first = beginNext();
+        pass(300);
+        assertThat(listCandidates()).isEmpty();
+
+        end(first, End.DONE, 300);
+
+        assertThat(listCandidates()).hasSize(19);
+    }
+
+    @Test
     void aNamespaceInWhichNothingRunsComesBeforeANewerKey() {
         fresh.arrive(NEIGHBOUR, Cause.EDIT, now);
         fresh.arrive(USER, Cause.EDIT, now);

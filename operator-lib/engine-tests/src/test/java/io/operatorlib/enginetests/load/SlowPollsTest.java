@@ -108,14 +108,16 @@ class SlowPollsTest {
     }
 
     @Test
-    void anEditIsPolledWhileASharedServerHoldsAllPlaces() {
+    void anEditAndANewResourceArePolledWhileASharedServerHoldsAllPlaces() {
         start(300, controller -> controller);
         server.fallSick(Health.BLOCKS, ofSeconds(60));
         crowd.pass(20);
 
         assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
         assertThat(crowd.cluster.isReady(APP, OTHER)).isTrue();
-        assertThat(server.mostOpen).isEqualTo(ExternalStatePoller.PLACES);
+crowd.cluster.create(APP, "new", new Spec(1, ""));
+assertThat(crowd.time(() -> crowd.cluster.isReady(APP, "new"))).isLessThanOrEqualTo(ofSeconds(1));
+assertThat(server.mostOpen).isEqualTo(ExternalStatePoller.PLACES);
     }
 
     @ParameterizedTest
@@ -142,6 +144,16 @@ class SlowPollsTest {
         server.health = Health.WELL;
 
         crowd.awaitAllReady(ofMinutes(1));
+    }
+
+    @Test
+    void thePollsOfOneResourceThatNeverEndTakeOnlyOnePlace() {
+        start(1, controller -> controller);
+
+        server.fallSick(Health.BLOCKS, ofDays(1));
+
+        assertThat(crowd.countUnhealthySeconds(900)).isZero();
+        assertThat(timeChangeOfOther()).isLessThanOrEqualTo(ofSeconds(11));
     }
 
     @Test

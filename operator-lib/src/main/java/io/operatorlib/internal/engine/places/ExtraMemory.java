@@ -21,9 +21,18 @@ public final class ExtraMemory {
         return OF_THREAD + (long) PER_BYTE_OF_JSON * bytesOfJson;
     }
 
-    /** Counts memory, and returns false if there is no room for it. */
-    public synchronized boolean reserve(long bytes) {
-        if (used + bytes > BYTES) {
+    /** Counts the memory of a fresh key's reconcile, and returns false if there is no room for it. */
+    public boolean reserveForFreshKey(long bytes) {
+        return reserve(bytes, BYTES);
+    }
+
+    /** The same for any other call. A crowd can have hundreds of those, so they leave a quarter of the room to fresh keys. */
+    public boolean reserve(long bytes) {
+        return reserve(bytes, BYTES - BYTES / 4);
+    }
+
+    private synchronized boolean reserve(long bytes, long limit) {
+        if (used + bytes > limit) {
             return false;
         }
         used += bytes;

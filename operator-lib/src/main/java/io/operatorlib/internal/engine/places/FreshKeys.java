@@ -17,19 +17,21 @@ import java.util.TreeMap;
 /**
  * Chooses the keys that get an extra thread while a controller's workers are waiting. A state machine without threads or a clock.
  *
- * <p>A key is <em>fresh</em> from the event that queues it until its reconcile begins, so a retry never is. Events that follow each other within a
- * second are a <em>burst</em>. Nothing tells which server a reconcile will call, so a burst is judged by trying one of its keys:
+ * <p>A key is <em>fresh</em> from the event that queues it until its reconcile begins, so a retry never is. Events of different keys that follow each other
+ * within a second are a <em>burst</em>. A reconcile is <em>sick</em> if it takes more than three seconds, or fails after waiting. Nothing tells which
+ * server a reconcile will call, so a burst is judged by trying one of its keys:
  *
  * <ol>
- *   <li>If a resource's last reconcile was slow, only an edit makes it fresh.
+ *   <li>If a resource's last reconcile was sick, only an edit makes it fresh.
  *   <li>Each key of a small burst gets an extra thread.
- *   <li>A large burst gets one extra thread at a time. If that reconcile is slow, the burst's keys of that namespace are a <em>crowd</em>, and are left
- *       to the workers. After that has happened in two namespaces, the whole burst is a crowd.
+ *   <li>A large burst gets one extra thread at a time. While that reconcile waits, the burst's keys of its namespace are a <em>crowd</em>, and one of
+ *       another namespace is tried. With two such namespaces, the whole burst is a crowd. A sick reconcile leaves its crowd to the workers for good.
  *   <li>The last key of a crowd is tried once the burst has ended, because it may be a user's edit that has just followed the crowd.
  *   <li>Keys of namespaces in which nothing runs come first, and then the newest.
  * </ol>
  *
- * <p><b>Limits.</b> A healthy resource that changes in the middle of a crowd's burst, and in the crowd's namespace, waits with the crowd.
+ * <p><b>Limits.</b> A healthy resource that changes in the middle of a crowd's burst, and in the crowd's namespace, waits with the crowd. So does one that
+ * was edited before the operator started. If resources fall sick one by one, they can take all extra threads until their deadline.
  */
 public final class FreshKeys {
     /** The most extra threads of a controller. With its four workers, a server that hangs has at most 14 of its reconciles. */
@@ -53,7 +55,7 @@ public final class FreshKeys {
     /** An edit takes several reconciles, between which its children change or a poll answers. */
     private static final long FOLLOW_UPS = Duration.ofSeconds(10).toNanos();
 
-    /** The first reconciles of a JVM are slow too, so only a longer one loses its follow-ups. */
+    /** A plan with several writes behind a webhook is slow too, and so are the first reconciles of a JVM. */
     private static final Duration HEALTHY = Duration.ofSeconds(3);
 
     /** More than the keys that can be running or delayed at a time, so that one of the candidates is ready. */
@@ -63,7 +65,7 @@ public final class FreshKeys {
     private final Map<ResourceKey, Entry> entries = new HashMap<>();
     private final TreeMap<Long, Entry> byArrival = new TreeMap<>();
     private final Map<ResourceKey, Extra> extras = new HashMap<>();
-    private final Set<ResourceKey> slow = new HashSet<>();
+    private final Set<ResourceKey> sick = new HashSet<>();
     /** When an extra thread has served each key, the earliest first. */
     private final Map<ResourceKey, Long> served = new LinkedHashMap<>();
 
@@ -95,19 +97,29 @@ public final class FreshKeys {
     private static final class Burst {
         private final Cause cause;
         private final long began;
-        private final Set<String> slowNamespaces = new HashSet<>();
+        private final Set<ResourceKey> keys = new HashSet<>();
+        private final Map<String, Long> lastInNamespace = new HashMap<>();
+        private final Set<String> sickNamespaces = new HashSet<>();
         private long last;
         private long lastNumber;
-        private int size;
 
         Burst(Cause cause, long began) {
             this.cause = cause;
             this.began = began;
         }
 
-        boolean isCrowd(ResourceKey key) {
-            return size > SMALL_BURST
-                    && (slowNamespaces.size() >= SLOW_NAMESPACES || slowNamespaces.contains(key.namespace()));
+        /** Events elsewhere can prolong a burst, so it also ends for a key whose own namespace has paused. */
+        boolean hasEnded(ResourceKey key, long now) {
+            return now - lastInNamespace.getOrDefault(key.namespace(), last) >= GAP || now - last >= GAP || now - began >= LONGEST_BURST;
+        }
+
+        boolean isLarge() {
+            return keys.size() > SMALL_BURST;
+        }
+
+        /** @param suspects the namespaces in which a key of this burst has been slow */
+        boolean isCrowd(ResourceKey key, Set<String> suspects) {
+            return isLarge() && (suspects.size() >= SLOW_NAMESPACES || suspects.contains(key.namespace()));
         }
     }
 
@@ -115,19 +127,21 @@ public final class FreshKeys {
     public synchronized void arrive(ResourceKey key, Cause given, long now) {
         Entry before = entries.get(key);
         Cause cause = given == Cause.INPUT && isFollowedUp(key, now) ? Cause.FOLLOW_UP : given;
-        if ((cause == Cause.INPUT && slow.contains(key)) || (before != null && cause != Cause.EDIT)) {
+        if ((cause == Cause.INPUT && sick.contains(key)) || (before != null && cause != Cause.EDIT)) {
             return;
         }
         Burst burst = latest.get(cause);
-        if (burst == null || now - burst.last >= GAP || now - burst.began >= LONGEST_BURST) {
+        if (burst == null || burst.hasEnded(key, now)) {
             burst = new Burst(cause, now);
             latest.put(cause, burst);
         }
         remove(key);
         var entry = new Entry(key, ++arrivals, burst);
-        burst.last = now;
-        burst.lastNumber = entry.number;
-        burst.size++;
+        if (burst.keys.add(key)) {
+burst.last = now;
+burst.lastInNamespace.put(key.namespace(), now);
+}
+burst.lastNumber = entry.number;
         entries.put(key, entry);
         byArrival.put(entry.number, entry);
     }
@@ -150,11 +164,15 @@ public final class FreshKeys {
         }
         var untried = new HashSet<Burst>();
         var inNamespace = new HashMap<String, Integer>();
+        var suspects = new HashMap<Burst, Set<String>>();
         extras.forEach((key, extra) -> {
             inNamespace.merge(key.namespace(), 1, Integer::sum);
+            if (now - extra.began >= HEALTHY.toNanos()) {
+                extra.burst.sickNamespaces.add(key.namespace());
+            }
             if (now - extra.began >= CallTimes.SLOW.toNanos()) {
-                extra.burst.slowNamespaces.add(key.namespace());
-            } else if (extra.burst.size > SMALL_BURST) {
+                suspects.computeIfAbsent(extra.burst, burst -> new HashSet<>(burst.sickNamespaces)).add(key.namespace());
+            } else if (extra.burst.isLarge()) {
                 untried.add(extra.burst);
             }
         });
@@ -163,11 +181,12 @@ public final class FreshKeys {
                 newest.hasNext() && found.size() < CANDIDATES; ) {
             Entry entry = newest.next();
             Burst burst = entry.burst;
-            boolean isCrowd = burst.isCrowd(entry.key);
-            if (isCrowd && entry.number != burst.lastNumber) {
+            boolean isLast = entry.number == burst.lastNumber;
+boolean isCrowd = burst.isCrowd(entry.key, suspects.getOrDefault(burst, burst.sickNamespaces));
+if (!isLast && burst.isCrowd(entry.key, burst.sickNamespaces)) {
                 newest.remove();
                 entries.remove(entry.key);
-            } else if ((!isCrowd || now - burst.last >= GAP)
+            } else if ((!isCrowd || (isLast && now - burst.last >= GAP))
                     && !untried.contains(burst)
                     && inNamespace.getOrDefault(entry.key.namespace(), 0) < MOST_IN_NAMESPACE) {
                 found.add(entry.key);
@@ -190,27 +209,27 @@ public final class FreshKeys {
 
     /** Notes the end of any reconcile, before its key is returned to the queue. */
     public synchronized void end(ResourceKey key, End end, Duration took, long now) {
-        boolean wasSlow = took.compareTo(CallTimes.SLOW) >= 0;
-        if (wasSlow && end != End.GONE) {
-            slow.add(key);
+        boolean isSick = took.compareTo(end == End.FAILED ? CallTimes.SLOW : HEALTHY) >= 0;
+        if (isSick && end != End.GONE) {
+            sick.add(key);
         } else if (end != End.UNFINISHED) {
-            slow.remove(key);
+            sick.remove(key);
         }
         served.remove(key);
         Extra extra = extras.get(key);
-        if (extra != null && wasSlow) {
-            extra.burst.slowNamespaces.add(key.namespace());
+        if (extra != null && isSick) {
+extra.burst.sickNamespaces.add(key.namespace());
         }
-        if (extra != null && (end == End.DONE || end == End.UNFINISHED) && took.compareTo(HEALTHY) < 0) {
+        if (extra != null && (end == End.DONE || end == End.UNFINISHED) && !isSick) {
             served.put(key, now);
             if (end == End.UNFINISHED) {
                 arrive(key, Cause.FOLLOW_UP, now);
             }
-        } else if ((wasSlow || end == End.FAILED)
+        } else if ((isSick || end == End.FAILED)
                 && Optional.ofNullable(entries.get(key))
                         .filter(entry -> entry.burst.cause != Cause.EDIT)
                         .isPresent()) {
-            remove(key); // the events of its own writes do not make a slow or failing resource fresh
+            remove(key); // the events of its own writes do not make a sick or failing resource fresh
         }
     }
 

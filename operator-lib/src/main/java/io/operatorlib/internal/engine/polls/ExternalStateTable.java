@@ -124,6 +124,14 @@ final class ExternalStateTable {
     synchronized void track(Slot slot, Duration deadline, long now) {
         if (entries.putIfAbsent(slot, new Entry(deadline)) == null) {
             due.put(slot, now);
+            noteEdit(slot);
+        }
+    }
+
+    private void noteEdit(Slot slot) {
+        edits.addFirst(slot);
+        if (edits.size() > NEWEST_EDITS) {
+            edits.removeLast();
         }
     }
 
@@ -246,10 +254,7 @@ final class ExternalStateTable {
         var entry = entries.get(slot);
         if (entry != null && entry.editedAt == null) {
             entry.editedAt = now;
-            edits.addFirst(slot);
-            if (edits.size() > NEWEST_EDITS) {
-                edits.removeLast();
-            }
+            noteEdit(slot);
         }
         refresh(slot, now);
     }
@@ -379,7 +384,7 @@ final class ExternalStateTable {
         while (!edits.isEmpty() && places.hasRoomForEdit(now)) {
             Slot slot = edits.removeFirst();
             var entry = entries.get(slot);
-            if (entry != null && entry.editedAt != null && entry.poll == null && !entry.acting && !entry.postponed) {
+            if (entry != null && (entry.editedAt != null || entry.shown.equals(NOT_YET)) && entry.poll == null && !entry.acting && !entry.postponed) {
                 removeDue(slot);
                 entry.awaitsBlocked = false;
                 return Optional.of(begin(slot, entry, now));
@@ -389,7 +394,10 @@ final class ExternalStateTable {
     }
 
     private Poll begin(Slot slot, Entry entry, long now) {
-        var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos(), findOutlook(slot));
+        if (entry.blocked != null) {
+places.displace(entry.blocked); // or the polls of one resource would take all places in turn
+}
+var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos(), findOutlook(slot));
         entry.poll = poll;
         entry.reports |= entry.refreshReports;
         entry.refreshReports = false;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A waiting poll leaves its place early if something else protects its server, and if there is {@link ExtraMemory} for it.
- *   <li>The polls of edits have {@value #FOR_EDITS} further places, which open while all others are taken and one of them waits.
+ *   <li>The polls of new and edited resources have {@value #FOR_EDITS} further places, which open while all others are taken and one of them waits.
  * </ol>
  */
 final class PollPlaces {
@@ -97,19 +97,18 @@ final class PollPlaces {
                 .ifPresent(bytes -> rules.extras().orElseThrow().release(bytes));
     }
 
+    /** Takes the place from a poll, unless the limit is a hard one, or there is no memory for it. */
+    void displace(Poll poll) {
+        long bytes = ExtraMemory.estimate(poll.bytesOfJson);
+        if (placed.contains(poll) && rules.extras().isPresent() && rules.extras().get().reserve(bytes)) {
+            placed.remove(poll);
+            displaced.put(poll, bytes);
+        }
+    }
+
     /** Takes the places from the waiting polls that may leave them, and finds those that have become stuck. */
     void update(long now, Predicate<Poll> mayLeave) {
-        if (rules.extras().isPresent()) {
-            for (Poll poll : List.copyOf(placed)) {
-                long bytes = ExtraMemory.estimate(poll.bytesOfJson);
-                if (isWaiting(poll, now)
-                        && mayLeave.test(poll)
-                        && rules.extras().get().reserve(bytes)) {
-                    placed.remove(poll);
-                    displaced.put(poll, bytes);
-                }
-            }
-        }
+        List.copyOf(placed).stream().filter(poll -> isWaiting(poll, now) && mayLeave.test(poll)).forEach(this::displace);
         overdue.stream().filter(poll -> untilStuck(poll, now) <= 0).forEach(stuck::add);
         overdue.removeIf(stuck::contains);
     }

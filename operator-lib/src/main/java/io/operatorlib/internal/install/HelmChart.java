@@ -9,6 +9,7 @@ import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.SpecialCharacters;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.internal.yaml.YamlWriter;
 import io.operatorlib.yaml.KubeYaml;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -143,6 +145,7 @@ public final class HelmChart {
                 files.put("crds/" + crd.name() + ".yaml", GENERATED + yaml);
             }
         }
+        files.forEach(HelmChart::checkCharacters);
         for (String name : TEMPLATES) {
             files.put(name, readResource(name));
         }
@@ -154,6 +157,20 @@ public final class HelmChart {
                         (generated, added) -> path.startsWith("crds/") ? added : generated + "\n" + added));
         files.put(SCHEMA, schema());
         return files;
+    }
+
+    /** Helm's {@code toYaml}, and the apply of Helm 4, give JSON to a YAML parser without the escapes that this needs. */
+    private static void checkCharacters(String file, String yaml) {
+        var tree = new JsonObject();
+        YamlReader.STRICT.documents(yaml).forEach(document -> tree.asMap().putAll(Json.object(document).asMap()));
+        Optional<String> problem = SpecialCharacters.findLoneSurrogate("", tree)
+                .map(field -> field + " " + SpecialCharacters.LONE_SURROGATE)
+                .or(() -> SpecialCharacters.findUnsafeInYaml(tree)
+                        .map(field -> field + " has a character that Helm changes or refuses (U+007F to U+009F, U+FEFF, U+FFFE or"
+                                + " U+FFFF): remove it, or encode the text, for example in base64"));
+        if (problem.isPresent()) {
+            throw new IllegalArgumentException("the chart's " + file + " cannot be written, because " + problem.get());
+        }
     }
 
     private static String readResource(String name) throws IOException {

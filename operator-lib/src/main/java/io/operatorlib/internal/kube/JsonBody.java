@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.internal.json.Surrogates;
+import io.operatorlib.internal.json.SpecialCharacters;
 import io.operatorlib.spi.ApiRequest;
 import java.util.HexFormat;
 import java.util.Map;
@@ -42,23 +42,18 @@ public final class JsonBody {
     private static boolean isPlain(String json) {
         for (int i = 0; i < json.length(); i++) {
             char each = json.charAt(i);
-            if (each >= 0x7f && (needsEscape(each) || Character.isSurrogate(each))) {
+            if (each >= 0x7f && (SpecialCharacters.isUnsafeInYaml(each) || Character.isSurrogate(each))) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Gson itself escapes the characters below U+0020, and U+2028 and U+2029. */
-    private static boolean needsEscape(char each) {
-        return (each >= 0x7f && each <= 0x9f) || each == 0xfeff || each >= 0xfffe;
-    }
-
     private static String escape(String json) {
         var escaped = new StringBuilder(json.length());
         for (int i = 0; i < json.length(); i++) {
             char each = json.charAt(i);
-            if (needsEscape(each)) {
+            if (SpecialCharacters.isUnsafeInYaml(each)) {
                 escaped.append("\\u").append(HexFormat.of().toHexDigits(each));
             } else {
                 escaped.append(each);
@@ -70,18 +65,18 @@ public final class JsonBody {
     /** For a JSON patch, the path is that in the object, and not that in the list of operations. */
     private static Optional<String> findLoneSurrogate(JsonElement body) {
         if (!(body instanceof JsonArray operations)) {
-            return Surrogates.findLone("", body);
+            return SpecialCharacters.findLoneSurrogate("", body);
         }
         for (JsonObject operation : Json.objects(operations)) {
-            if (Surrogates.findLone("", operation).isPresent()) {
+            if (SpecialCharacters.findLoneSurrogate("", operation).isPresent()) {
                 String field = Json.text(operation, "path")
                         .replaceFirst("^/", "")
                         .replace('/', '.')
                         .replace("~1", "/")
                         .replace("~0", "~");
                 return Optional.ofNullable(Json.at(operation, "value"))
-                        .flatMap(value -> Surrogates.findLone(field, value))
-                        .or(() -> Optional.of(Surrogates.escapeLone(field)));
+                        .flatMap(value -> SpecialCharacters.findLoneSurrogate(field, value))
+                        .or(() -> Optional.of(SpecialCharacters.escapeLoneSurrogates(field)));
             }
         }
         return Optional.empty();
@@ -92,7 +87,7 @@ public final class JsonBody {
         status.addProperty("kind", "Status");
         status.addProperty("code", UNPROCESSABLE);
         status.addProperty("reason", "Invalid");
-        status.addProperty("message", "the request was not sent, because " + field + " " + Surrogates.PROBLEM);
+        status.addProperty("message", "the request was not sent, because " + field + " " + SpecialCharacters.LONE_SURROGATE);
         return ApiException.of(request, UNPROCESSABLE, Map.of(), status.toString());
     }
 }

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.SpecialCharacters;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -81,11 +82,7 @@ public final class YamlWriter {
         }
         var quoted = new StringBuilder();
         new JsonPrimitive(text).toString().codePoints().forEach(point -> {
-            boolean forbidden = (point >= 0x7f && point <= 0x9f)
-                    || point == 0xfeff
-                    || point == 0xfffe
-                    || point == 0xffff
-                    || Character.getType(point) == Character.SURROGATE;
+            boolean forbidden = SpecialCharacters.isUnsafeInYaml(point) || Character.getType(point) == Character.SURROGATE;
             quoted.append(forbidden ? String.format("\\u%04x", point) : Character.toString(point));
         });
         return quoted.toString();

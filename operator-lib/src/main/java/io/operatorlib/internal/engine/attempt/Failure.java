@@ -7,7 +7,7 @@ import io.operatorlib.Outcome.Cause;
 import io.operatorlib.PodClientException;
 import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.engine.observe.UndecodableException;
-import io.operatorlib.internal.json.Surrogates;
+import io.operatorlib.internal.json.SpecialCharacters;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.IncompleteCrdException;
 import io.operatorlib.internal.kube.Texts;
@@ -53,7 +53,7 @@ public record Failure(StepFailure what, Duration atLeast) {
         boolean word = Texts.isReason(reason);
         String text = word || reason.isEmpty() ? message : reason + ": " + message;
         // a status with a lone surrogate is refused, which would hide the failure
-        var what = new StepFailure(step, cause, word ? reason : "Failed", Surrogates.escapeLone(text), /* alone= */ true);
+        var what = new StepFailure(step, cause, word ? reason : "Failed", SpecialCharacters.escapeLoneSurrogates(text), /* alone= */ true);
         return new Failure(what, Duration.ZERO);
     }
 

@@ -228,7 +228,7 @@ public final class CrdRegistrar {
 
     private void print(Crd crd) {
         if (policy == CrdPolicy.PRINT) {
-            LOG.info("the CRD to apply crd={}\n{}", crd, crd.yaml());
+            Loggers.getVerbatim(CrdRegistrar.class).info("the CRD to apply crd={}\n{}", crd, crd.yaml());
         }
     }
 

@@ -12,7 +12,13 @@ import org.slf4j.helpers.SubstituteLogger;
 public final class Loggers {
     private Loggers() {}
 
+    /** A logger whose entries are one line each, whatever their values and exceptions contain. */
     public static Logger get(Class<?> type) {
+        return new EscapingLogger(getVerbatim(type));
+    }
+
+    /** A logger that escapes nothing, for a document that a person copies from the log. It must get no text of a resource. */
+    public static Logger getVerbatim(Class<?> type) {
         Logger logger = LoggerFactory.getLogger(type);
         // SLF4J returns a substitute while another thread initializes it
         boolean maybeSilent = logger instanceof NOPLogger || logger instanceof SubstituteLogger;

@@ -44,6 +44,6 @@ class LoggersTest {
 
     @Test
     void aProgramWithABackendKeepsIt() {
-        assertThat(Loggers.get(LoggersTest.class)).isNotInstanceOf(JdkLogger.class);
+        assertThat(Loggers.getVerbatim(LoggersTest.class)).isNotInstanceOf(JdkLogger.class);
     }
 }

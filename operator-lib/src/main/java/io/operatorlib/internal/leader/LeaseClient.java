@@ -28,6 +28,12 @@ final class LeaseClient {
     /** The server ends a watch after this time, so that a dead connection does not look open forever. */
     private static final Duration WATCH = Duration.ofMinutes(5);
 
+    /**
+     * The API server lets a request wait for a seat for a quarter of its {@code timeout}, and a write must keep its place in the queue
+     * for as long as this client waits. A write that is stored later overwrites nobody, because it has a resource version.
+     */
+    private static final int TIMEOUT_PER_QUEUE_TIME = 4;
+
     private final KubeApi api;
     private final KubeClient client;
     private final ResourceKey key;
@@ -62,7 +68,8 @@ final class LeaseClient {
         var request = lease.stored()
                 ? ApiRequest.of(Method.PUT, LEASES.path(key))
                 : ApiRequest.of(Method.POST, LEASES.collection(key.namespace()));
-        return new Lease(client.send(request.with("timeout", Math.max(1, deadline.toMillis()) + "ms")
+        long timeout = TIMEOUT_PER_QUEUE_TIME * Math.max(1, deadline.toMillis());
+        return new Lease(client.send(request.with("timeout", timeout + "ms")
                 .withBody(JSON, object.toString())
                 .within(deadline)));
     }

@@ -85,11 +85,11 @@ public final class ClientJavaKubeApi implements KubeApi {
     /** After this time the informers have given up their silent watches themselves. */
     private static final Duration LONGEST_SENTINEL_PING = Duration.ofSeconds(90);
 
-    /** The version of an API server has a few hundred bytes. A proxy may answer with anything. */
+    /** An API server answers a ping with a few bytes. A proxy may answer with anything. */
     private static final int LONGEST_PING_REPLY = 64 * 1024;
 
     private final Connection connection;
-    private final Executor background = threads();
+    private final Executor background = threads("kube-api");
     private final SilenceCheck silence = new SilenceCheck(new Checked(), task -> later(SilenceCheck.PATIENCE, task));
     private final KeepAlive keepAlive = new KeepAlive(this::later, this::ping, silence::begin);
 
@@ -100,7 +100,7 @@ public final class ClientJavaKubeApi implements KubeApi {
     public ClientJavaKubeApi(ApiClient apiClient) {
         this(new ApiClientConnection(
                 apiClient,
-                configureClient(apiClient.getHttpClient().newBuilder(), dispatcher(threads()))
+                configureClient(apiClient.getHttpClient().newBuilder(), dispatcher(threads("kube-api")))
                         .build()));
     }
 
@@ -158,7 +158,7 @@ public final class ClientJavaKubeApi implements KubeApi {
     }
 
     private static ClusterDiscovery discovery(UnaryOperator<OkHttpClient.Builder> further) {
-        ThreadPoolExecutor threads = threads();
+        ThreadPoolExecutor threads = threads("kube-api");
         Dispatcher dispatcher = dispatcher(threads);
         return ClusterDiscovery.ofProcess(
                 () -> further.apply(configureClient(new OkHttpClient.Builder(), dispatcher))
@@ -180,7 +180,7 @@ public final class ClientJavaKubeApi implements KubeApi {
                 .build();
     }
 
-    private static Dispatcher dispatcher(ThreadPoolExecutor threads) {
+    static Dispatcher dispatcher(ThreadPoolExecutor threads) {
         var dispatcher = new Dispatcher(threads);
         dispatcher.setMaxRequests(MOST_CALLS);
         dispatcher.setMaxRequestsPerHost(MOST_CALLS);
@@ -196,11 +196,11 @@ public final class ClientJavaKubeApi implements KubeApi {
                 .readTimeout(Duration.ZERO);
     }
 
-    private static ThreadPoolExecutor threads() {
+    static ThreadPoolExecutor threads(String name) {
         var count = new AtomicInteger();
         return new ThreadPoolExecutor(
                 0, MOST_CALLS, IDLE_THREAD.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), body -> {
-                    var thread = new Thread(body, "kube-api-" + count.incrementAndGet());
+                    var thread = new Thread(body, name + "-" + count.incrementAndGet());
                     thread.setDaemon(true);
                     return thread;
                 });
@@ -233,8 +233,9 @@ public final class ClientJavaKubeApi implements KubeApi {
         }
     }
 
+    /** The path needs no permission, and API Priority and Fairness exempts it from its queues, unlike {@code /version}. */
     private void ping(UnaryOperator<OkHttpClient> through, Duration deadline) {
-        var request = ApiRequest.of(ApiRequest.Method.GET, "/version").within(deadline); // needs no permission
+        var request = ApiRequest.of(ApiRequest.Method.GET, "/livez").with("exclude", "etcd").within(deadline);
         Access access = access(request, System.nanoTime());
         Call call = through.apply(access.http()).newCall(http(request, access));
         call.timeout().timeout(deadline.toNanos(), TimeUnit.NANOSECONDS);

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Guarantees</h2>
  *
- * <p>No watch is ended because the server is down, or because its storage or its admission is slow: a ping needs neither. A server
- * that delays all requests alike answers the sentinel first.
+ * <p>No watch is ended because the server is down, because its storage or its admission is slow, or because the queues of API Priority
+ * and Fairness are full: a ping passes none of them. A server that delays all requests alike answers the sentinel first.
  *
  * <h2>Limits</h2>
  *

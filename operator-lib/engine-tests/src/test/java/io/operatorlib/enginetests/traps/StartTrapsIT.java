@@ -53,7 +53,7 @@ class StartTrapsIT {
         });
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
-        // only this path: during a list of over 30 seconds, the client's keep-alive asks for /version
+        // only this path: during a list of over 30 seconds, the client's keep-alive asks for /livez
         server.createContext("/api/v1/pods", exchange -> {
             try (exchange) {
                 exchange.getResponseHeaders().add("Content-Type", "application/json");

@@ -105,9 +105,9 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <!-- the Java runtime and C libraries of the etcd operator's image, with the HTTP client that polls the agents -->
+                  <!-- the Java runtime and C libraries of the etcd operator's image -->
                   <executable>${project.basedir}/../etcd-operator/src/image/runtime</executable>
-                  <commandlineArgs>"${java.home}" "${project.build.directory}/image" ${image.architecture} java.net.http</commandlineArgs>
+                  <commandlineArgs>"${java.home}" "${project.build.directory}/image" ${image.architecture}</commandlineArgs>
                 </configuration>
               </execution>
               <execution>

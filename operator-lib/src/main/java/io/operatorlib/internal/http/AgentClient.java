@@ -3,13 +3,12 @@ package io.operatorlib.internal.http;
 import com.google.common.cache.CacheBuilder;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.kube.PodHttp;
 import io.operatorlib.internal.log.Loggers;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,10 +35,10 @@ public final class AgentClient {
             .<String, Boolean>build()
             .asMap());
     private final int port;
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
-            .build();
+    private final PodHttp client = PodHttp.create(PATIENCE);
+
+    /** @param signature of the request; empty without a token */
+    private record Question(String signature, CompletableFuture<PodHttp.Reply> reply) {}
 
     public AgentClient(int port) {
         this.port = port;
@@ -49,19 +48,19 @@ public final class AgentClient {
     public <T> SortedMap<String, T> ask(
             SortedMap<String, String> addresses, long revision, Class<T> type, @Nullable AgentToken token)
             throws InterruptedException {
-        var asked = new TreeMap<String, CompletableFuture<HttpResponse<String>>>();
+        var asked = new TreeMap<String, Question>();
         addresses.forEach((name, address) -> asked.put(name, ask(name, address, revision, token)));
         var answers = new TreeMap<String, T>();
         for (var each : asked.entrySet()) {
             try {
-                var response = each.getValue().get();
-                if (hasOtherToken(response, token)) {
+                var response = each.getValue().reply().get();
+                if (hasOtherToken(each.getValue().signature(), response, token)) {
                     if (warned.add(each.getKey())) {
                         LOG.warn(
                                 "an agent does not have the operator's token, and counts as silent agent={}",
                                 each.getKey());
                     }
-                } else if (response.statusCode() == 200) {
+                } else if (response.status() == 200) {
                     answers.put(each.getKey(), CODEC.decode(type, response.body()));
                 }
             } catch (ExecutionException | CodecException e) {
@@ -71,26 +70,23 @@ public final class AgentClient {
         return answers;
     }
 
-    private static boolean hasOtherToken(HttpResponse<String> response, @Nullable AgentToken token) {
-        if (token == null || response.statusCode() != 200) {
-            return response.statusCode() == 403;
+    private static boolean hasOtherToken(String asked, PodHttp.Reply response, @Nullable AgentToken token) {
+        if (token == null || response.status() != 200) {
+            return response.status() == 403;
         }
-        String asked =
-                response.request().headers().firstValue(AgentToken.SIGNATURE).orElseThrow();
-        String signature = response.headers().firstValue(AgentToken.SIGNATURE).orElse("");
+        String signature = response.headers().getOrDefault(AgentToken.SIGNATURE.toLowerCase(Locale.ROOT), "");
         return !AgentToken.matches(token.signReply(asked, response.body()), signature);
     }
 
-    private CompletableFuture<HttpResponse<String>> ask(
-            String name, String address, long revision, @Nullable AgentToken token) {
+    private Question ask(String name, String address, long revision, @Nullable AgentToken token) {
         String host = address.contains(":") ? "[" + address + "]" : address;
         String query = "agent=" + name + "&revision=" + revision;
-        var request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + "/state?" + query))
-                .timeout(PATIENCE);
-        if (token != null) {
-            String nonce = UUID.randomUUID().toString();
-            request.header(AgentToken.NONCE, nonce).header(AgentToken.SIGNATURE, token.signRequest(query, nonce));
+        String url = "http://" + host + ":" + port + "/state?" + query;
+        if (token == null) {
+            return new Question("", client.get(url, Map.of()));
         }
-        return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+        String nonce = UUID.randomUUID().toString();
+        String signature = token.signRequest(query, nonce);
+        return new Question(signature, client.get(url, Map.of(AgentToken.NONCE, nonce, AgentToken.SIGNATURE, signature)));
     }
 }

@@ -5,13 +5,13 @@ import io.etcd.jetcd.api.AuthenticateRequest;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
-import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
+import io.operatorlib.etcd.internal.cluster.client.DirectClients;
 import io.operatorlib.etcd.internal.cluster.client.EtcdErrors;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
@@ -41,9 +41,8 @@ public record EtcdAccess(Map<String, String> environment) {
         boolean tls = "https".equals(endpoint.getScheme());
         int port = endpoint.getPort() == -1 ? 2379 : endpoint.getPort();
         try {
-            return Grpc.newChannelBuilderForAddress(
+            return DirectClients.newChannel(
                             endpoint.getHost(), port, tls ? certificates() : InsecureChannelCredentials.create())
-                    .proxyDetector(address -> null) // a proxy in Java's properties is meant for the store
                     .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
                     .build();
         } catch (IllegalArgumentException e) {

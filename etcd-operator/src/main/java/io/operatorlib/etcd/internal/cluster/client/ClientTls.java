@@ -8,12 +8,18 @@ import io.operatorlib.tls.Certificate;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import javax.net.ssl.SSLContext;
+import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509TrustManager;
+import okhttp3.ConnectionSpec;
+import okhttp3.OkHttpClient;
 
 /** The client's side of encrypted connections to members. */
 final class ClientTls {
+    /** A user may restrict the cipher suites of the members to some that OkHttp does not offer by default. */
+    private static final ConnectionSpec ALL_SUITES = new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS).allEnabledCipherSuites().build();
+
     private final Credentials credentials;
     private final Certificate own;
 
@@ -38,13 +44,16 @@ final class ClientTls {
         }
     }
 
-    /** For other connections. */
-    SSLContext context() throws GeneralSecurityException, IOException {
-        return own.clientContext(credentials.authorities());
+    /** Makes an HTTP client use TLS, and accept a certificate for this host, although its URLs have an address. */
+    void configure(OkHttpClient.Builder client, String host) throws GeneralSecurityException, IOException {
+        var trust = (X509TrustManager) Certificate.trustManagers(credentials.authorities())[0];
+        client.connectionSpecs(List.of(ALL_SUITES))
+                .sslSocketFactory(own.clientContext(credentials.authorities()).getSocketFactory(), trust)
+                .hostnameVerifier((address, session) -> isFor(host, session));
     }
 
     /** Tells whether the certificate of the other side is valid for a host. Its authority has been checked before. */
-    static boolean isFor(String host, SSLSession session) {
+    private static boolean isFor(String host, SSLSession session) {
         try {
             return session.getPeerCertificates()[0] instanceof X509Certificate certificate
                     && CertificateNames.cover(Certificate.names(certificate), host);

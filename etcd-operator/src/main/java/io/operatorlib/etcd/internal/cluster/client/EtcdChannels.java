@@ -3,9 +3,8 @@ package io.operatorlib.etcd.internal.cluster.client;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
-import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.operatorlib.etcd.EtcdException;
 import java.io.IOException;
 import java.net.URI;
@@ -79,10 +78,9 @@ public final class EtcdChannels implements AutoCloseable {
     private ManagedChannel open(Target member) {
         var address = URI.create(member.clientUrl());
         var builder = address.getScheme().equals("https")
-                ? Grpc.newChannelBuilderForAddress(address.getHost(), address.getPort(), certificates(member))
+                ? DirectClients.newChannel(address.getHost(), address.getPort(), certificates(member))
                         .overrideAuthority(member.host())
-                : ManagedChannelBuilder.forAddress(address.getHost(), address.getPort())
-                        .usePlaintext();
+                : DirectClients.newChannel(address.getHost(), address.getPort(), InsecureChannelCredentials.create());
         var channel = builder.disableRetry()
                 .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
                 .build();

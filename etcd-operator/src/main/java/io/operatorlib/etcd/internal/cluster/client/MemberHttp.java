@@ -2,19 +2,20 @@ package io.operatorlib.etcd.internal.cluster.client;
 
 import io.operatorlib.etcd.EtcdException;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.Response;
 
 /** Reads what members and uploaders show by HTTP. */
 public final class MemberHttp {
     /** The metrics of a member have some hundred kilobytes. */
     private static final int MAX_ANSWER_BYTES = 4 << 20;
+
+    private static final OkHttpClient PLAIN = DirectClients.newHttpClient();
 
     private MemberHttp() {}
 
@@ -30,23 +31,21 @@ public final class MemberHttp {
 
     private static String get(String url, Optional<Target> target, Duration atMost) {
         try {
-            var connection = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-            connection.setInstanceFollowRedirects(false);
-            connection.setConnectTimeout((int) atMost.toMillis());
-            connection.setReadTimeout((int) atMost.toMillis());
-            // a stopping etcd waits for connections that clients leave open
-            connection.setRequestProperty("Connection", "close");
-            if (connection instanceof HttpsURLConnection encrypted) {
+            var client = PLAIN.newBuilder().connectTimeout(atMost).readTimeout(atMost);
+            var request = new Request.Builder()
+                    .url(url)
+                    .header("Connection", "close") // a stopping etcd waits for connections that clients leave open
+                    .header("Accept-Encoding", "identity") // compression would cost the member CPU time
+                    .build();
+            if (request.isHttps()) {
                 var member = target.orElseThrow();
-                var tls = new ClientTls(member.credentials());
-                encrypted.setSSLSocketFactory(tls.context().getSocketFactory());
-                // called because the URL has an address, for which the certificate is not valid
-                encrypted.setHostnameVerifier((address, session) -> ClientTls.isFor(member.host(), session));
+                new ClientTls(member.credentials()).configure(client, member.host());
             }
-            try (var body = connection.getInputStream()) {
-                return new String(body.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
-            } finally {
-                connection.disconnect();
+            try (Response response = client.build().newCall(request).execute()) {
+                if (!response.isSuccessful()) {
+                    throw new IOException("the status is " + response.code());
+                }
+                return new String(response.body().byteStream().readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
             }
         } catch (IOException | GeneralSecurityException e) {
             throw new EtcdException(EtcdException.Reason.NO_ANSWER, url + " does not answer: " + e, e);

@@ -87,6 +87,7 @@ public final class AgentClient {
         }
         String nonce = UUID.randomUUID().toString();
         String signature = token.signRequest(query, nonce);
-        return new Question(signature, client.get(url, Map.of(AgentToken.NONCE, nonce, AgentToken.SIGNATURE, signature)));
+        return new Question(
+                signature, client.get(url, Map.of(AgentToken.NONCE, nonce, AgentToken.SIGNATURE, signature)));
     }
 }

@@ -162,11 +162,14 @@ public final class HelmChart {
     /** Helm's {@code toYaml}, and the apply of Helm 4, give JSON to a YAML parser without the escapes that this needs. */
     private static void checkCharacters(String file, String yaml) {
         var tree = new JsonObject();
-        YamlReader.STRICT.documents(yaml).forEach(document -> tree.asMap().putAll(Json.object(document).asMap()));
+        YamlReader.STRICT
+                .documents(yaml)
+                .forEach(document -> tree.asMap().putAll(Json.object(document).asMap()));
         Optional<String> problem = SpecialCharacters.findLoneSurrogate("", tree)
                 .map(field -> field + " " + SpecialCharacters.LONE_SURROGATE)
                 .or(() -> SpecialCharacters.findUnsafeInYaml(tree)
-                        .map(field -> field + " has a character that Helm changes or refuses (U+007F to U+009F, U+FEFF, U+FFFE or"
+                        .map(field -> field
+                                + " has a character that Helm changes or refuses (U+007F to U+009F, U+FEFF, U+FFFE or"
                                 + " U+FFFF): remove it, or encode the text, for example in base64"));
         if (problem.isPresent()) {
             throw new IllegalArgumentException("the chart's " + file + " cannot be written, because " + problem.get());

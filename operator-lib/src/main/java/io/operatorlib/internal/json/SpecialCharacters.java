@@ -47,7 +47,9 @@ public final class SpecialCharacters {
     private static Optional<String> find(JsonElement value, IntPredicate special) {
         if (value instanceof JsonObject object) {
             for (var member : object.entrySet()) {
-                Optional<String> below = member.getKey().codePoints().anyMatch(special) ? Optional.of("") : find(member.getValue(), special);
+                Optional<String> below = member.getKey().codePoints().anyMatch(special)
+                        ? Optional.of("")
+                        : find(member.getValue(), special);
                 if (below.isPresent()) {
                     return Optional.of("." + member.getKey() + below.get());
                 }
@@ -59,7 +61,8 @@ public final class SpecialCharacters {
                     return Optional.of("[" + i + "]" + below.get());
                 }
             }
-        } else if (value instanceof JsonPrimitive primitive && primitive.getAsString().codePoints().anyMatch(special)) {
+        } else if (value instanceof JsonPrimitive primitive
+                && primitive.getAsString().codePoints().anyMatch(special)) {
             return Optional.of("");
         }
         return Optional.empty();

@@ -235,7 +235,9 @@ public final class ClientJavaKubeApi implements KubeApi {
 
     /** The path needs no permission, and API Priority and Fairness exempts it from its queues, unlike {@code /version}. */
     private void ping(UnaryOperator<OkHttpClient> through, Duration deadline) {
-        var request = ApiRequest.of(ApiRequest.Method.GET, "/livez").with("exclude", "etcd").within(deadline);
+        var request = ApiRequest.of(ApiRequest.Method.GET, "/livez")
+                .with("exclude", "etcd")
+                .within(deadline);
         Access access = access(request, System.nanoTime());
         Call call = through.apply(access.http()).newCall(http(request, access));
         call.timeout().timeout(deadline.toNanos(), TimeUnit.NANOSECONDS);

@@ -87,7 +87,8 @@ public final class JsonBody {
         status.addProperty("kind", "Status");
         status.addProperty("code", UNPROCESSABLE);
         status.addProperty("reason", "Invalid");
-        status.addProperty("message", "the request was not sent, because " + field + " " + SpecialCharacters.LONE_SURROGATE);
+        status.addProperty(
+                "message", "the request was not sent, because " + field + " " + SpecialCharacters.LONE_SURROGATE);
         return ApiException.of(request, UNPROCESSABLE, Map.of(), status.toString());
     }
 }

@@ -105,7 +105,8 @@ public final class PodHttp {
     /** Posts JSON, and waits for the reply. */
     public Reply post(String url, String json) throws IOException {
         var body = RequestBody.create(json.getBytes(StandardCharsets.UTF_8), MediaType.get(KubeClient.JSON));
-        return read(client.newCall(new Request.Builder().url(url).post(body).build()).execute());
+        return read(client.newCall(new Request.Builder().url(url).post(body).build())
+                .execute());
     }
 
     private static Reply read(Response response) throws IOException {

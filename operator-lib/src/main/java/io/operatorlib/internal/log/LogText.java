@@ -23,7 +23,10 @@ final class LogText {
             Object argument = arguments[i];
             escaped[i] = argument == null || argument instanceof Number || argument instanceof Boolean
                     ? argument
-                    : escape(MessageFormatter.arrayFormat(PLACEHOLDER, new Object[] {argument}, null).getMessage(), quoted);
+                    : escape(
+                            MessageFormatter.arrayFormat(PLACEHOLDER, new Object[] {argument}, null)
+                                    .getMessage(),
+                            quoted);
         }
         return escaped;
     }

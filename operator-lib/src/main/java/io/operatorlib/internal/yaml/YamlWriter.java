@@ -82,7 +82,8 @@ public final class YamlWriter {
         }
         var quoted = new StringBuilder();
         new JsonPrimitive(text).toString().codePoints().forEach(point -> {
-            boolean forbidden = SpecialCharacters.isUnsafeInYaml(point) || Character.getType(point) == Character.SURROGATE;
+            boolean forbidden =
+                    SpecialCharacters.isUnsafeInYaml(point) || Character.getType(point) == Character.SURROGATE;
             quoted.append(forbidden ? String.format("\\u%04x", point) : Character.toString(point));
         });
         return quoted.toString();

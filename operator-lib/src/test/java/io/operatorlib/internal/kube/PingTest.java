@@ -29,8 +29,8 @@ class PingTest {
             }
         });
         server.start();
-        var api = new ClientJavaKubeApi(
-                new ApiClient().setBasePath("http://127.0.0.1:" + server.getAddress().getPort()));
+        var api = new ClientJavaKubeApi(new ApiClient()
+                .setBasePath("http://127.0.0.1:" + server.getAddress().getPort()));
         try (ApiWatch watch = api.watch(ApiRequest.of(ApiRequest.Method.GET, "/api/v1/pods"))) {
             assertThat(watch.status()).isEqualTo(200);
 

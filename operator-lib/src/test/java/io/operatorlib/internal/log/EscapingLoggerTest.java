@@ -57,13 +57,17 @@ class EscapingLoggerTest {
     void eachQuotedValueIsOneLineAndCanBeReadBackAsJson() {
         for (int seed = 0; seed < 300; seed++) {
             var text = new StringBuilder();
-            new Random(seed).ints(30, 0, 0xa2).forEach(point -> text.append((char) (point < 0xa0 ? point : point - 0xa0 + 0x2028)));
+            new Random(seed)
+                    .ints(30, 0, 0xa2)
+                    .forEach(point -> text.append((char) (point < 0xa0 ? point : point - 0xa0 + 0x2028)));
 
             log.info("\"{}\"", text);
 
             String line = last().getFormattedMessage();
             assertThat(line).as("seed %d", seed).doesNotContainPattern("\\R|\\p{Cc}");
-            assertThat(JsonParser.parseString(line).getAsString()).as("seed %d", seed).isEqualTo(text.toString());
+            assertThat(JsonParser.parseString(line).getAsString())
+                    .as("seed %d", seed)
+                    .isEqualTo(text.toString());
         }
     }
 
@@ -78,7 +82,10 @@ class EscapingLoggerTest {
 
         assertThat(ThrowableProxyUtil.asString(last().getThrowableProxy()))
                 .doesNotContain("\nINFO")
-                .contains("IllegalStateException: outer", "IOException: orders\"\\nINFO", "IllegalArgumentException: orders")
+                .contains(
+                        "IllegalStateException: outer",
+                        "IOException: orders\"\\nINFO",
+                        "IllegalArgumentException: orders")
                 .contains("at " + EscapingLoggerTest.class.getName());
     }
 

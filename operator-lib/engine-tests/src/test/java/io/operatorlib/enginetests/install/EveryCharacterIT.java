@@ -50,8 +50,15 @@ class EveryCharacterIT {
 
     /** The first and the last code point of each kind of character. */
     private static final int[][] KINDS = {
-        {0, 0x1f}, {0x20, 0x7e}, {0x7f, 0x9f}, {0xa0, 0xd7ff}, {0x2028, 0x2029}, {0xe000, 0xfffd}, {0xfeff, 0xfeff},
-        {0xfffe, 0xffff}, {0x10000, 0x10ffff}
+        {0, 0x1f},
+        {0x20, 0x7e},
+        {0x7f, 0x9f},
+        {0xa0, 0xd7ff},
+        {0x2028, 0x2029},
+        {0xe000, 0xfffd},
+        {0xfeff, 0xfeff},
+        {0xfffe, 0xffff},
+        {0x10000, 0x10ffff}
     };
 
     private static final Pattern UNSAFE_IN_HELM = Pattern.compile("[\\x{7f}-\\x{9f}\\x{feff}\\x{fffe}\\x{ffff}]");
@@ -111,13 +118,18 @@ class EveryCharacterIT {
                 throw new IllegalStateException("no table " + HALF);
             }
             Plan<Texts> plan = Plan.of(new Texts(name.equals("cut-status") ? cut : texts))
-                    .apply(new V1ConfigMap().metadata(seen.childMeta("page")).data(name.equals("cut-child") ? cut : number(texts)));
+                    .apply(new V1ConfigMap()
+                            .metadata(seen.childMeta("page"))
+                            .data(name.equals("cut-child") ? cut : number(texts)));
             for (String message : splitIntoMessages(texts)) {
                 plan = plan.event("Copied", message);
             }
             return plan;
         });
-        operator = Operator.named("pages").crd(Crd.hub(PAGE)).controller(controller).start(OperatorEnvironment.of(server.api()));
+        operator = Operator.named("pages")
+                .crd(Crd.hub(PAGE))
+                .controller(controller)
+                .start(OperatorEnvironment.of(server.api()));
         Await.within(DEADLINE).until("the operator is ready", operator::ready);
     }
 
@@ -150,8 +162,10 @@ class EveryCharacterIT {
     private void awaitFailure(String name, String part) {
         apply(name, Map.of());
         Await.within(DEADLINE)
-                .untilAsserted(() -> assertThat(Json.objects(client.get(KindRef.of(PAGE), key(name)), "status", "conditions"))
-                        .anySatisfy(condition -> assertThat(Json.text(condition, "message")).contains(part)));
+                .untilAsserted(() -> assertThat(
+                                Json.objects(client.get(KindRef.of(PAGE), key(name)), "status", "conditions"))
+                        .anySatisfy(condition ->
+                                assertThat(Json.text(condition, "message")).contains(part)));
     }
 
     @Test
@@ -183,8 +197,10 @@ class EveryCharacterIT {
     }
 
     private static Operator installing(Map<String, String> data, String variable) {
-        var settings = new V1ConfigMap().metadata(new V1ObjectMeta().name("settings")).data(data);
-        return Operators.PLAIN.installation(Operators.IMAGE.env("TEXT", variable).add(settings));
+        var settings =
+                new V1ConfigMap().metadata(new V1ObjectMeta().name("settings")).data(data);
+        return Operators.PLAIN.installation(
+                Operators.IMAGE.env("TEXT", variable).add(settings));
     }
 
     @Test
@@ -203,11 +219,15 @@ class EveryCharacterIT {
                     .run()
                     .successful();
 
-            assertThat(read(client.get(CONFIG_MAPS, new ResourceKey(namespace, "settings")), "data")).isEqualTo(data);
+            assertThat(read(client.get(CONFIG_MAPS, new ResourceKey(namespace, "settings")), "data"))
+                    .isEqualTo(data);
             JsonObject deployment = client.send(
                     ApiRequest.of(ApiRequest.Method.GET, "/apis/apps/v1/namespaces/" + namespace + "/deployments/web"));
-            JsonObject container = Json.objects(deployment, "spec", "template", "spec", "containers").get(0);
-            assertThat(Json.objects(container, "env")).extracting(entry -> Json.text(entry, "value")).contains(variable);
+            JsonObject container = Json.objects(deployment, "spec", "template", "spec", "containers")
+                    .get(0);
+            assertThat(Json.objects(container, "env"))
+                    .extracting(entry -> Json.text(entry, "value"))
+                    .contains(variable);
         }
     }
 

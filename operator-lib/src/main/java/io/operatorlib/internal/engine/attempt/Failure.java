@@ -53,7 +53,8 @@ public record Failure(StepFailure what, Duration atLeast) {
         boolean word = Texts.isReason(reason);
         String text = word || reason.isEmpty() ? message : reason + ": " + message;
         // a status with a lone surrogate is refused, which would hide the failure
-        var what = new StepFailure(step, cause, word ? reason : "Failed", SpecialCharacters.escapeLoneSurrogates(text), /* alone= */ true);
+        var what = new StepFailure(
+                step, cause, word ? reason : "Failed", SpecialCharacters.escapeLoneSurrogates(text), /* alone= */ true);
         return new Failure(what, Duration.ZERO);
     }
 

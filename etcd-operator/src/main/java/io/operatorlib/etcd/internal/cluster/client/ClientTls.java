@@ -18,7 +18,9 @@ import okhttp3.OkHttpClient;
 /** The client's side of encrypted connections to members. */
 final class ClientTls {
     /** A user may restrict the cipher suites of the members to some that OkHttp does not offer by default. */
-    private static final ConnectionSpec ALL_SUITES = new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS).allEnabledCipherSuites().build();
+    private static final ConnectionSpec ALL_SUITES = new ConnectionSpec.Builder(ConnectionSpec.MODERN_TLS)
+            .allEnabledCipherSuites()
+            .build();
 
     private final Credentials credentials;
     private final Certificate own;

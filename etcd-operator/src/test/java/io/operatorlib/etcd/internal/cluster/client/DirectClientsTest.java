@@ -31,7 +31,8 @@ class DirectClientsTest {
         try (var questions = ProxyQuestions.record();
                 var member = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 var channels = new EtcdChannels()) {
-            var endpoint = new Etcd.Endpoint("http://db-1.db.default.svc:2380", "http://127.0.0.1:" + member.getLocalPort());
+            var endpoint =
+                    new Etcd.Endpoint("http://db-1.db.default.svc:2380", "http://127.0.0.1:" + member.getLocalPort());
             member.setSoTimeout((int) PATIENCE.toMillis());
 
             var unused = ((ManagedChannel) channels.of(new Target(endpoint, Credentials.NONE))).getState(true);
@@ -58,7 +59,8 @@ class DirectClientsTest {
         try (var questions = ProxyQuestions.record()) {
             int port = start(member);
 
-            assertThat(MemberHttp.get("http://127.0.0.1:" + port + "/metrics", PATIENCE)).isEqualTo("1");
+            assertThat(MemberHttp.get("http://127.0.0.1:" + port + "/metrics", PATIENCE))
+                    .isEqualTo("1");
 
             assertThat(questions.about(port)).isEmpty();
             assertThat(DirectClients.newHttpClient().proxy()).isEqualTo(Proxy.NO_PROXY);

@@ -5,7 +5,9 @@ import io.operatorlib.Kind;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.DeepValues;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.Nesting;
 import io.operatorlib.internal.schema.TypeSchemas;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -167,7 +169,8 @@ public final class Conversion<S, T> {
     }
 
     /**
-     * Converts an object to another version.
+     * Converts an object to another version. In place of an object or a list that is more than 240 levels deep, the functions
+     * get a string. They must pass it on unchanged or leave it out, and the result has the whole value again.
      *
      * @param object in JSON, of any version of this kind
      * @param version without its group
@@ -175,7 +178,8 @@ public final class Conversion<S, T> {
      */
     public String convert(String object, String version) {
         try {
-            return convert(Json.parse(object), hub.group() + "/" + version).toString();
+            var deep = DeepValues.inObject(object);
+            return deep.restore(convert(deep, hub.group() + "/" + version));
         } catch (CodecException e) {
             throw new ConversionException(e.path(), String.valueOf(e.getMessage()), e);
         }
@@ -192,14 +196,22 @@ public final class Conversion<S, T> {
      */
     public String refresh(String object) {
         try {
-            return converter.refresh(Json.parse(object)).toString();
+            Nesting.check(Json.parse(object), ""); // the engine's copy may be cut, and must not get into the annotation
+            var deep = DeepValues.inObject(object);
+            deep.includeAnnotation(annotation);
+            return deep.restore(converter.refresh(deep.tree()));
         } catch (CodecException e) {
             throw new ConversionException(e.path(), String.valueOf(e.getMessage()), e);
         }
     }
 
-    JsonObject convert(JsonObject object, String apiVersion) {
-        return converter.convert(object, apiVersion);
+    boolean isIncomplete(JsonObject object) {
+        return converter.isIncomplete(object);
+    }
+
+    JsonObject convert(DeepValues object, String apiVersion) {
+        object.includeAnnotation(annotation);
+        return converter.convert(object.tree(), apiVersion);
     }
 
     @Override

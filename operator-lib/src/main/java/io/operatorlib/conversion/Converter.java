@@ -68,6 +68,13 @@ final class Converter {
         return object(object, apiVersion, state);
     }
 
+    boolean isIncomplete(JsonObject object) {
+        SchemaNode schema = spoke(Json.text(object, "apiVersion"), "apiVersion")
+                .map(Spoke::schema)
+                .orElse(hubSchema);
+        return Placeholders.lacks(Json.object(object, "spec"), schema.member("spec"));
+    }
+
     /** Brings the preserved data of an object in the hub's version up to date with today's functions. */
     JsonObject refresh(JsonObject object) {
         if (spoke(Json.text(object, "apiVersion"), "apiVersion").isPresent()) {

@@ -39,7 +39,7 @@ final class TypedFunction implements UnaryOperator<JsonElement> {
         this.schema = schema;
         exemptKeys(schema.schema());
         this.function = value -> {
-            Object result = typed.apply((A) Codec.SHARED.decode(from, value, name));
+            Object result = typed.apply((A) Codec.SHARED.decodeUncut(from, value, name));
             return Codec.SHARED.isUnion(to) ? Codec.SHARED.encode(result, to) : Codec.SHARED.encode(result);
         };
     }

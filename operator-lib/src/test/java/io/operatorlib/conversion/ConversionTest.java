@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.DeepValues;
 import io.operatorlib.internal.json.Json;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class ConversionTest {
     }
 
     private static JsonObject converted(JsonObject object, String version) {
-        return Websites.CONVERSION.convert(object, "demo.operatorlib.io/" + version);
+        return Websites.CONVERSION.convert(DeepValues.inObject(object.toString()), "demo.operatorlib.io/" + version);
     }
 
     private static JsonObject unkept(JsonObject object) {

@@ -48,8 +48,7 @@ class MalformedReviewsTest {
     private final Credential authority = Certificates.authority("test", Instant.now(), LONG);
     private final WebhookServer server = WebhookServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            ConversionServer.PATH,
-            ConversionReviews.of(List.of(Websites.CONVERSION))::answer);
+            Map.of(ConversionServer.PATH, ConversionReviews.of(List.of(Websites.CONVERSION))));
     private final Random random = new Random(Samples.firstSeed(11));
     private final Map<Integer, Integer> statuses = new TreeMap<>();
     private int failures;

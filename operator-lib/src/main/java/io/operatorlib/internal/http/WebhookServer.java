@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -29,13 +27,15 @@ import javax.net.ssl.SSLParameters;
  * Serves {@code POST} requests on a few paths, over TLS 1.2 or later. The certificate can be replaced while the server
  * runs; new connections use the new one.
  *
- * <p><b>Flow.</b> A request gets a thread of its own, which receives the body, waits for one of {@value #CALLS} places, and calls the
- * function. A body beyond {@value #SMALL_BODY} bytes also waits for memory: before the rest of it is received, and before it is parsed.
+ * <p><b>Flow.</b> A request gets a thread of its own, which receives the body, waits for {@linkplain ReviewMemory memory} and for one of
+ * {@value #CALLS} places, and calls the handler. A body beyond {@value #SMALL_BODY} bytes also waits for memory before the rest of it is
+ * received.
  *
  * <p><b>Guarantees.</b> Neither unused connections nor one body that is late hold up another request of a usual size.
  *
- * <p><b>Limits.</b> A request of more than {@value #LARGEST_BODY} bytes is refused with 413. One that has waited, or has been arriving,
- * for {@value #LONGEST_WAIT_SECONDS} seconds is refused with 503 and {@code Retry-After}, so that the API server sends it again.
+ * <p><b>Limits.</b> A request that can never fit is refused with 413. One that has waited, or has been arriving, for
+ * {@value #LONGEST_WAIT_SECONDS} seconds is refused with 503 and {@code Retry-After}. The API server then sends a conversion again; it has
+ * given up on an admission by that time.
  */
 public final class WebhookServer implements WebhookListener {
     /** An author's function may count on this limit, because each call takes memory or a lookup. */
@@ -56,22 +56,6 @@ public final class WebhookServer implements WebhookListener {
     /** Most reviews are smaller. Even one in each thread fits into the heap. */
     static final int SMALL_BODY = 64 * 1024;
 
-    /** A list of five thousand objects of three kilobytes. */
-    static final int LARGEST_BODY = 16 * 1024 * 1024;
-
-    /**
-     * A JSON tree takes several times the memory of its text. This much fits into half a gigabyte together with the
-     * operator.
-     */
-    private static final int LARGEST_AT_ONCE = LARGEST_BODY;
-
-    /**
-     * The mere text of large bodies. A body that is late holds half of it at most, so any other one still fits. The heap of a generated
-     * pod has no room for a second body of the largest size beside one that is being parsed, so only a smaller one fits there.
-     */
-    private static final int LARGEST_ARRIVING = (int) Math.max(
-            LARGEST_BODY, Math.min(2 * LARGEST_BODY, Runtime.getRuntime().maxMemory() / 10));
-
     /** An API server waits for 30 seconds at most. */
     private static final int LONGEST_WAIT_SECONDS = 10;
 
@@ -88,10 +72,9 @@ public final class WebhookServer implements WebhookListener {
     private final RequestThreads threads;
     private final Duration longestWait;
     private final ReloadableKeyManager key;
-    private final Map<String, UnaryOperator<String>> answers;
+    private final Map<String, ReviewHandler> answers;
     private final boolean awaitsQuiet;
-    private final Semaphore arriving = new Semaphore(LARGEST_ARRIVING, true);
-    private final Semaphore parsed = new Semaphore(LARGEST_AT_ONCE, true);
+    private final ReviewMemory memory;
     private final Semaphore calls = new Semaphore(CALLS, true);
     private final OpenRequests requests = new OpenRequests();
     private volatile boolean closing;
@@ -101,8 +84,10 @@ public final class WebhookServer implements WebhookListener {
             RequestThreads threads,
             Duration longestWait,
             ReloadableKeyManager key,
-            Map<String, UnaryOperator<String>> answers,
+            Map<String, ReviewHandler> answers,
+            ReviewMemory memory,
             boolean awaitsQuiet) {
+        this.memory = memory;
         this.awaitsQuiet = awaitsQuiet;
         this.server = server;
         this.threads = threads;
@@ -112,24 +97,24 @@ public final class WebhookServer implements WebhookListener {
     }
 
     /**
-     * Starts to listen. Connections fail until there is a certificate.
+     * Starts to listen, with a handler for each path. Connections fail until there is a certificate.
      *
-     * @param answer computes the answer to a body; an IllegalArgumentException makes it a 400
      * @throws UncheckedIOException if the address cannot be listened on
      */
-    public static WebhookServer start(InetSocketAddress address, String path, UnaryOperator<String> answer) {
-        return start(address, Map.of(path, answer));
-    }
-
-    /** Starts to listen, with a function for each path. */
-    public static WebhookServer start(InetSocketAddress address, Map<String, UnaryOperator<String>> answers) {
+    public static WebhookServer start(InetSocketAddress address, Map<String, ReviewHandler> answers) {
         return start(address, answers, false);
     }
 
     /** @param awaitsQuiet whether {@link #close} first waits for the clients to move to other replicas */
     public static WebhookServer start(
-            InetSocketAddress address, Map<String, UnaryOperator<String>> answers, boolean awaitsQuiet) {
-        return start(address, answers, longestWait(Long.getLong("sun.net.httpserver.maxReqTime", 0)), awaitsQuiet);
+            InetSocketAddress address, Map<String, ReviewHandler> answers, boolean awaitsQuiet) {
+        Duration longestWait = longestWait(Long.getLong("sun.net.httpserver.maxReqTime", 0));
+        return start(
+                address,
+                answers,
+                longestWait,
+                new ReviewMemory(Runtime.getRuntime().maxMemory()),
+                awaitsQuiet);
     }
 
     /**
@@ -143,8 +128,9 @@ public final class WebhookServer implements WebhookListener {
 
     static WebhookServer start(
             InetSocketAddress address,
-            Map<String, UnaryOperator<String>> answers,
+            Map<String, ReviewHandler> answers,
             Duration longestWait,
+            ReviewMemory memory,
             boolean awaitsQuiet) {
         var threads = RequestThreads.onDemand("webhook", THREADS, LONGEST_IDLE);
         HealthServer.prepare();
@@ -163,7 +149,7 @@ public final class WebhookServer implements WebhookListener {
                 }
             });
             server.setExecutor(threads);
-            var webhook = new WebhookServer(server, threads, longestWait, key, answers, awaitsQuiet);
+            var webhook = new WebhookServer(server, threads, longestWait, key, answers, memory, awaitsQuiet);
             server.createContext("/", webhook::handle);
             server.start();
             return webhook;
@@ -199,14 +185,14 @@ public final class WebhookServer implements WebhookListener {
     private void handle(HttpExchange exchange) throws IOException {
         requests.begin();
         try (exchange) {
-            UnaryOperator<String> answer = answers.get(exchange.getRequestURI().getPath());
-            if (answer == null) {
+            ReviewHandler handler = answers.get(exchange.getRequestURI().getPath());
+            if (handler == null) {
                 reply(exchange, 404, "text/plain", "not found\n");
             } else if (!exchange.getRequestMethod().equals("POST")) {
                 exchange.getResponseHeaders().set("Allow", "POST");
                 reply(exchange, 405, "text/plain", "only POST\n");
             } else {
-                limited(exchange, answer);
+                limited(exchange, handler);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -215,10 +201,11 @@ public final class WebhookServer implements WebhookListener {
         }
     }
 
-    private void limited(HttpExchange exchange, UnaryOperator<String> answer) throws IOException, InterruptedException {
+    @SuppressWarnings("try") // a reservation is only closed
+    private void limited(HttpExchange exchange, ReviewHandler handler) throws IOException, InterruptedException {
         int size = size(exchange);
-        if (size > LARGEST_BODY) {
-            refuseAsTooLarge(exchange);
+        if (size > memory.largestBody()) {
+            refuseLongBody(exchange);
             return;
         }
         if (!threads.limit(longestWait, () -> busy(exchange))) {
@@ -227,59 +214,67 @@ public final class WebhookServer implements WebhookListener {
         // memory is taken only for a body that has begun to arrive; each wait for it is interrupted at the limit
         byte[] beginning = exchange.getRequestBody().readNBytes(SMALL_BODY + 1);
         if (beginning.length <= SMALL_BODY) {
-            answer(exchange, new String(beginning, StandardCharsets.UTF_8), answer);
+            answer(exchange, beginning, handler);
             return;
         }
-        arriving.acquire(size);
-        try {
-            answerLarge(exchange, beginning, size, answer);
-        } finally {
-            arriving.release(size);
+        try (var unused = memory.reserveText(size)) {
+            Optional<byte[]> body = readRest(exchange.getRequestBody(), beginning, size);
+            if (body.isEmpty()) {
+                refuseLongBody(exchange);
+            } else {
+                answer(exchange, body.get(), handler);
+            }
         }
     }
 
     /** The size of the body; the largest allowed one if the request does not say. */
-    private static int size(HttpExchange exchange) {
+    private int size(HttpExchange exchange) {
         String length = exchange.getRequestHeaders().getFirst("Content-Length");
+        int largest = memory.largestBody();
         try {
-            return length == null ? LARGEST_BODY : (int) Math.min(Long.parseLong(length), LARGEST_BODY + 1L);
+            return length == null ? largest : (int) Math.min(Long.parseLong(length), largest + 1L);
         } catch (NumberFormatException e) {
-            return LARGEST_BODY;
+            return largest;
         }
     }
 
-    private void answerLarge(HttpExchange exchange, byte[] beginning, int size, UnaryOperator<String> answer)
-            throws IOException, InterruptedException {
-        Optional<String> body = readRest(exchange.getRequestBody(), beginning, size);
-        if (body.isEmpty()) {
-            refuseAsTooLarge(exchange);
-            return;
-        }
-        int length = body.get().length();
-        parsed.acquire(length);
-        try {
-            answer(exchange, body.get(), answer);
-        } finally {
-            parsed.release(length);
-        }
-    }
-
-    /** Returns empty for a body of more than that size. Its bytes have one array, which is free again while the text is parsed. */
-    private static Optional<String> readRest(InputStream in, byte[] beginning, int size) throws IOException {
+    /** Returns empty for a body of more than that size. */
+    private static Optional<byte[]> readRest(InputStream in, byte[] beginning, int size) throws IOException {
         byte[] bytes = Arrays.copyOf(beginning, Math.max(size, beginning.length));
         int length = beginning.length + in.readNBytes(bytes, beginning.length, bytes.length - beginning.length);
-        return in.read() < 0 ? Optional.of(new String(bytes, 0, length, StandardCharsets.UTF_8)) : Optional.empty();
+        if (in.read() >= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(length == bytes.length ? bytes : Arrays.copyOf(bytes, length));
     }
 
-    private void answer(HttpExchange exchange, String body, UnaryOperator<String> answer)
+    /** The memory stays reserved until the reply has been sent, because the answer is a part of it. */
+    @SuppressWarnings("try") // a reservation is only closed
+    private void answer(HttpExchange exchange, byte[] body, ReviewHandler handler)
             throws IOException, InterruptedException {
-        String text;
+        long need = handler.estimateMemory(body, memory.largestNeed());
+        if (need > memory.largestNeed()) {
+            refuse(
+                    exchange,
+                    "this review needs about " + toMib(need) + " MiB of memory, and one review may take "
+                            + toMib(memory.largestNeed()) + " MiB of the operator's heap of " + toMib(memory.heap())
+                            + " MiB: raise the memory limit of the operator's pod, or make the object smaller");
+            return;
+        }
+        try (var unused = memory.reserveNeed(need, body.length <= SMALL_BODY)) {
+            call(exchange, body, handler);
+        }
+    }
+
+    private void call(HttpExchange exchange, byte[] body, ReviewHandler handler)
+            throws IOException, InterruptedException {
+        List<byte[]> answer;
         calls.acquire();
         try {
             if (!threads.limit(RequestThreads.LONGEST_REPLY)) {
                 return; // refused meanwhile
             }
-            text = answer.apply(body);
+            answer = handler.answer(body, memory.largestNeed());
         } catch (IllegalArgumentException e) {
             reply(exchange, 400, "text/plain", e.getMessage() + "\n");
             return;
@@ -289,11 +284,28 @@ public final class WebhookServer implements WebhookListener {
         if (closing) {
             exchange.getResponseHeaders().set("Connection", "close");
         }
-        reply(exchange, 200, "application/json", text);
+        reply(exchange, 200, "application/json", answer);
     }
 
-    private static void refuseAsTooLarge(HttpExchange exchange) throws IOException {
-        reply(exchange, 413, "text/plain", "more than " + LARGEST_BODY + " bytes\n");
+    private void refuseLongBody(HttpExchange exchange) throws IOException {
+        int largest = memory.largestBody();
+        refuse(
+                exchange,
+                "this review has more than " + largest + " bytes: list the objects in smaller pages, as with kubectl's"
+                        + " --chunk-size"
+                        + (largest < ReviewMemory.LARGEST_BODY
+                                ? ", or raise the memory limit of the operator's pod"
+                                : ""));
+    }
+
+    private void refuse(HttpExchange exchange, String problem) throws IOException {
+        if (threads.limit(longestWait)) { // otherwise the client has had its 503
+            reply(exchange, 413, "text/plain", problem + "\n");
+        }
+    }
+
+    private static long toMib(long bytes) {
+        return bytes >> 20;
     }
 
     private static void busy(HttpExchange exchange) {

@@ -144,7 +144,7 @@ public final class Codec {
      * @throws CodecException naming the field that does not fit
      */
     public <T> T decode(Class<T> type, String json) {
-        return ForeignClasses.findDeclared(type).isPresent()
+        return ForeignClasses.findDeclared(type).isPresent() || Nesting.isTooDeep(json)
                 ? decode(type, Json.parse(json))
                 : readRequired(() -> gson.getAdapter(type).fromJson(json), "");
     }
@@ -152,9 +152,15 @@ public final class Codec {
     /**
      * Reads a value at a path. A whole number that does not fit its Java type wraps around, with a warning for each type of value.
      *
-     * @throws CodecException naming the field that does not fit, starting with the path
+     * @throws CodecException naming the field that does not fit or {@linkplain Nesting nests too deeply}, starting with the path
      */
     public Object decode(Type type, JsonElement json, String root) {
+        Nesting.check(json, root);
+        return decodeUncut(type, json, root);
+    }
+
+    /** Like {@link #decode(Type, JsonElement, String)}, for a value from {@link DeepValues}, which may have moved below the limit. */
+    public Object decodeUncut(Type type, JsonElement json, String root) {
         Object value = read(type, json, root);
         // client-java's models have the same integers as the API server
         if (!(type instanceof Class<?> plain && plain.getPackageName().equals(MODELS))

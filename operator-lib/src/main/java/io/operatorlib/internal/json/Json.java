@@ -8,6 +8,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.ResourceKey;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,13 +20,13 @@ public final class Json {
     private Json() {}
 
     /**
-     * Reads one JSON object.
+     * Reads one JSON object. What lies far below the limit of {@link Nesting} is left out.
      *
      * @throws CodecException if the text is anything else
      */
     public static JsonObject parse(String text) {
         try {
-            if (JsonParser.parseString(text) instanceof JsonObject object) {
+            if (JsonParser.parseReader(Nesting.cut(new StringReader(text))) instanceof JsonObject object) {
                 return object;
             }
         } catch (JsonParseException e) {

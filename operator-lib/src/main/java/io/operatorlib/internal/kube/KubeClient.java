@@ -6,7 +6,9 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
 import io.operatorlib.PodClient;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.Nesting;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.ApiResponse;
@@ -231,7 +233,8 @@ public final class KubeClient {
         return write(
                 kind,
                 located -> send(
-                        ApiRequest.of(Method.POST, located.collection(namespace)).with("fieldManager", fieldManager),
+                        ApiRequest.of(Method.POST, located.collection(namespace))
+                                .with("fieldManager", fieldManager),
                         JSON,
                         typed(kind, object)));
     }
@@ -279,7 +282,8 @@ public final class KubeClient {
         return write(
                 kind,
                 located -> send(
-                        ApiRequest.of(Method.PATCH, located.path(key, subresource)).with("fieldManager", fieldManager),
+                        ApiRequest.of(Method.PATCH, located.path(key, subresource))
+                                .with("fieldManager", fieldManager),
                         MERGE_PATCH,
                         patch));
     }
@@ -322,8 +326,20 @@ public final class KubeClient {
         return send(JsonBody.attach(request, mediaType, body));
     }
 
-    /** Sends a request whose reply is one JSON object. */
+    /**
+     * Sends a request whose reply is one JSON object.
+     *
+     * @throws ApiException also 400, without a request, if the body {@linkplain Nesting nests too deeply}
+     */
     public JsonObject send(ApiRequest request) {
+        try {
+            Nesting.checkBody(request.body());
+        } catch (CodecException e) {
+            var status = new JsonObject();
+            status.addProperty("reason", "BadRequest");
+            status.addProperty("message", "the operator does not write this object: " + e.getMessage());
+            throw ApiException.of(request, 400, Map.of(), status.toString());
+        }
         try (ApiResponse response = api.send(request)) {
             if (!response.ok()) {
                 throw ApiException.of(request, response);

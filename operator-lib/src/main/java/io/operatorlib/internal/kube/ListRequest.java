@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.Nesting;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.ApiResponse;
@@ -69,7 +70,7 @@ final class ListRequest {
     private JsonObject read(ApiResponse response, Consumer<JsonObject> each) {
         var meta = new JsonObject();
         boolean listed = false;
-        try (var in = new JsonReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
+        try (var in = new JsonReader(Nesting.cut(new InputStreamReader(response.body(), StandardCharsets.UTF_8)))) {
             in.beginObject();
             while (in.hasNext()) {
                 switch (in.nextName()) {

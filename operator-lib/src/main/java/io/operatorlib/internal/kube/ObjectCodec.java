@@ -16,6 +16,7 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.Nesting;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -110,7 +111,7 @@ public final class ObjectCodec {
     public static <K extends KubernetesObject> K decode(Codec codec, Selection<K, ?> selection, JsonObject json) {
         ObjectKind<K> kind = selection.kind().orElse(null);
         if (kind instanceof UntypedKind) {
-            return (K) new DynamicKubernetesObject(json);
+            return (K) decodeUntyped(json);
         }
         return kind == null || kind instanceof ModelKind
                 ? codec.decode(selection.type(), json)
@@ -134,6 +135,11 @@ public final class ObjectCodec {
         return decode(codec, selection, Json.parse(text));
     }
 
+    private static DynamicKubernetesObject decodeUntyped(JsonObject json) {
+        Nesting.check(json, "");
+        return new DynamicKubernetesObject(json);
+    }
+
     private static <S, T> CustomObject<S, T> custom(Codec codec, Kind<S, T> kind, JsonObject json) {
         Resource<S, T> resource = codec.resource(kind, json);
         var metadata = (V1ObjectMeta) codec.decode(V1ObjectMeta.class, Json.object(json, "metadata"), "metadata");
@@ -148,7 +154,7 @@ public final class ObjectCodec {
         }
         return (O)
                 (object instanceof DynamicKubernetesObject
-                        ? new DynamicKubernetesObject(json)
+                        ? decodeUntyped(json)
                         : codec.decode(object.getClass(), json));
     }
 }

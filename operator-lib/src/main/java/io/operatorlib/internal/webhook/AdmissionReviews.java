@@ -12,10 +12,15 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionRequest;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.admission.Verdict;
+import io.operatorlib.internal.http.ReviewHandler;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.json.DeepValues;
 import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.Nesting;
+import io.operatorlib.internal.json.SplitJson;
+import io.operatorlib.internal.json.TreeSize;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import java.nio.charset.StandardCharsets;
@@ -34,12 +39,21 @@ import org.slf4j.Logger;
  *
  * <p><b>Guarantees.</b> A request that changes neither the spec nor watched metadata is allowed unchanged.
  * Only {@link AdmissionWebhook#validatesDeletion} gets deletions. A function that throws denies its
- * request only. A kind without a function is allowed with a warning: another release has registered it.
+ * request only, and so does an object that {@linkplain Nesting nests too deeply}. A kind without a function is allowed with a warning: another release has registered it.
  */
 public final class AdmissionReviews {
     private static final Logger LOG = Loggers.get(AdmissionReviews.class);
     private static final String API_VERSION = "admission.k8s.io/v1";
     private static final String KIND = "AdmissionReview";
+
+    /** The review and its request are around the object and the old object. */
+    private static final int LEVEL_OF_OBJECTS = 3;
+
+    /** The memory of a review, as a multiple of its tree: the tree itself, and the decoded objects, which share its strings. */
+    private static final double TREES_OF_REVIEW = 1.6;
+
+    /** In addition for defaults, as a multiple of the object's tree: the spec before and after the function. */
+    private static final double TREES_OF_EDIT = 1.2;
 
     private final List<AdmissionWebhook<?>> webhooks;
     private final List<String> excluded;
@@ -67,6 +81,16 @@ public final class AdmissionReviews {
         this.lookups = Optional.ofNullable(kube).map(AdmissionLookups::new);
     }
 
+    /** What answers the reviews of a phase on a server. */
+    ReviewHandler handlerOf(AdmissionPhase phase) {
+        return ReviewHandler.of(review -> answer(phase, review), body -> {
+            long edited = phase == AdmissionPhase.DEFAULT
+                    ? new SplitJson(body, LEVEL_OF_OBJECTS).estimate().largestPart()
+                    : 0;
+            return (long) (TREES_OF_REVIEW * TreeSize.estimate(body) + TREES_OF_EDIT * edited);
+        });
+    }
+
     /**
      * The answer to a review.
      *
@@ -87,7 +111,7 @@ public final class AdmissionReviews {
     private static JsonObject requestOf(String text) {
         String expected = "expected an " + KIND + " of " + API_VERSION + " with request.uid";
         try {
-            JsonObject review = Json.parse(text);
+            JsonObject review = DeepValues.inReview(text).tree();
             if (!Json.text(review, "apiVersion").equals(API_VERSION)
                     || !Json.text(review, "kind").equals(KIND)
                     || Json.text(review, "request", "uid").isEmpty()) {
@@ -173,6 +197,16 @@ public final class AdmissionReviews {
     }
 
     private <S> JsonObject call(AdmissionPhase phase, AdmissionWebhook<S> webhook, JsonObject request) {
+        try {
+            // an edit of the object cannot correct its status
+            subjectOf(request).asMap().forEach((member, value) -> {
+                if (!member.equals("status")) {
+                    Nesting.check(value, member);
+                }
+            });
+        } catch (CodecException e) {
+            return denyAsUndecodable(request, e); // in both phases, because no schema refuses it
+        }
         AdmissionRequest<S> typed;
         try {
             typed = withLookups(webhook, typed(webhook.kind(), request));
@@ -180,15 +214,7 @@ public final class AdmissionReviews {
             // after the defaults the API server checks the schema of a custom kind, and reports all errors at once
             return phase == AdmissionPhase.DEFAULT && selectorOf(webhook).isEmpty()
                     ? allowed()
-                    : response(
-                            request,
-                            Verdict.allow()
-                                    .deny(
-                                            "spec",
-                                            "cannot be decoded: " + e.getMessage()
-                                                    + (isDeletion(request)
-                                                            ? ". Correct the spec, and then delete the object"
-                                                            : "")));
+                    : denyAsUndecodable(request, e);
         }
         try {
             var validator = isDeletion(request)
@@ -206,6 +232,11 @@ public final class AdmissionReviews {
                     "InternalError",
                     "the webhook failed with " + e.getClass().getSimpleName() + ": see the log of the operator");
         }
+    }
+
+    private static JsonObject denyAsUndecodable(JsonObject request, CodecException why) {
+        String advice = isDeletion(request) ? ". Correct the spec, and then delete the object" : "";
+        return response(request, Verdict.allow().deny("spec", "cannot be decoded: " + why.getMessage() + advice));
     }
 
     private <S> AdmissionRequest<S> withLookups(AdmissionWebhook<S> webhook, AdmissionRequest<S> request) {
@@ -286,9 +317,10 @@ public final class AdmissionReviews {
         });
         JsonObject response = allowed();
         if (!patch.isEmpty()) {
+            String text = patch.toString();
+            Nesting.checkBody(text);
             response.addProperty("patchType", "JSONPatch");
-            response.addProperty(
-                    "patch", Base64.getEncoder().encodeToString(patch.toString().getBytes(StandardCharsets.UTF_8)));
+            response.addProperty("patch", Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
         }
         return response;
     }

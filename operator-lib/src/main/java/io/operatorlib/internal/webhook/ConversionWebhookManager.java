@@ -5,6 +5,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.http.ReviewHandler;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.http.WebhookServer;
 import io.operatorlib.internal.kube.ApiException;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -100,7 +100,7 @@ public final class ConversionWebhookManager implements RunningWebhook {
             KubeApi kube,
             Scheduler scheduler,
             List<Crd> crds,
-            Function<Map<String, UnaryOperator<String>>, WebhookListener> listen,
+            Function<Map<String, ReviewHandler>, WebhookListener> listen,
             Pace pace) {
         this.pace = pace;
         this.scheduler = scheduler;
@@ -128,14 +128,13 @@ public final class ConversionWebhookManager implements RunningWebhook {
     }
 
     /** The function that answers on each path. */
-    static Map<String, UnaryOperator<String>> route(
+    static Map<String, ReviewHandler> route(
             ConversionServer settings, AdmissionRules rules, KubeApi kube, UndeclaredFields undeclared) {
-        var answers = new HashMap<String, UnaryOperator<String>>();
-        var conversions = ConversionReviews.of(settings.conversions());
-        answers.put(ConversionServer.PATH, review -> undeclared.removeFrom(conversions.answer(review)));
+        var answers = new HashMap<String, ReviewHandler>();
+        answers.put(ConversionServer.PATH, ConversionReviews.of(settings.conversions(), undeclared));
         var reviews = new AdmissionReviews(rules, kube);
         for (AdmissionPhase phase : AdmissionPhase.values()) {
-            answers.put(phase.path(), review -> reviews.answer(phase, review));
+            answers.put(phase.path(), reviews.handlerOf(phase));
         }
         return answers;
     }

@@ -5,6 +5,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.http.ReviewHandler;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 
 /**
@@ -52,7 +52,7 @@ final class MountedWebhook implements RunningWebhook {
             KubeApi kube,
             Scheduler scheduler,
             List<Crd> crds,
-            Function<Map<String, UnaryOperator<String>>, WebhookListener> listen) {
+            Function<Map<String, ReviewHandler>, WebhookListener> listen) {
         this.settings = settings;
         this.client = new KubeClient(kube);
         this.scheduler = scheduler;

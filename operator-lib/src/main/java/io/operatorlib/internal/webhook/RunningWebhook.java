@@ -2,6 +2,7 @@ package io.operatorlib.internal.webhook;
 
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.http.ReviewHandler;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.leader.PodEnvironment;
 import io.operatorlib.internal.log.Loggers;
@@ -10,7 +11,6 @@ import io.operatorlib.spi.Scheduler;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** The webhook server of this process, with the thread that keeps its certificate up to date. */
 public interface RunningWebhook extends AutoCloseable {
@@ -25,7 +25,7 @@ public interface RunningWebhook extends AutoCloseable {
             KubeApi kube,
             Scheduler scheduler,
             List<Crd> crds,
-            Function<Map<String, UnaryOperator<String>>, WebhookListener> listen) {
+            Function<Map<String, ReviewHandler>, WebhookListener> listen) {
         AdmissionRules placed = place(rules, settings);
         List<String> leftOut = placed.findWatchedButExcluded();
         if (!leftOut.isEmpty()) {

@@ -69,19 +69,12 @@ final class UndeclaredFields {
                 .keySet();
     }
 
-    /** @param answer a ConversionReview with its response */
-    String removeFrom(String answer) {
-        if (targets.isEmpty()) {
-            return answer;
+    /** Changes a converted object in place. */
+    void removeFrom(JsonObject object) {
+        Target target = targets.get(List.of(Json.text(object, "apiVersion"), Json.text(object, "kind")));
+        if (target != null) {
+            remove("", object, target.schema(), target.removable());
         }
-        JsonObject review = Json.parse(answer);
-        for (JsonObject object : Json.objects(review, "response", "convertedObjects")) {
-            Target target = targets.get(List.of(Json.text(object, "apiVersion"), Json.text(object, "kind")));
-            if (target != null) {
-                remove("", object, target.schema(), target.removable());
-            }
-        }
-        return review.toString();
     }
 
     private static void remove(String path, JsonElement value, JsonObject schema, DroppedFields removable) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import testsupport.Await;
 import testsupport.Command;
@@ -38,7 +39,8 @@ class IdleConnectionsIT {
             var serving =
                     Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), Duration.ofDays(1));
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-            try (var server = WebhookServer.start(address, "/convert", body -> "{}")) {
+            try (var server = WebhookServer.start(
+                    address, Map.of("/convert", ReviewHandler.of(body -> "{}", body -> body.length)))) {
                 server.serve(serving.key(), List.of(serving.certificate()));
                 var tls = ClientSslContext.trusted(List.of(authority.certificate()))
                         .getSocketFactory();

@@ -36,14 +36,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WebhookServerTest {
     private static final Duration LONG = Duration.ofDays(1);
 
+    /** Has room for the text of two bodies of the largest size, and for the work on one. */
+    private static final long HEAP = 320L << 20;
+
     /** Is sent without a Content-Length, and takes all the memory that large requests have together. */
-    private static final byte[] UNKNOWN_SIZE = new byte[WebhookServer.LARGEST_BODY];
+    private static final byte[] UNKNOWN_SIZE = new byte[ReviewMemory.LARGEST_BODY];
 
     private static final byte[] LARGE = new byte[WebhookServer.SMALL_BODY + 1];
 
     private final Credential authority = Certificates.authority("test", Instant.now(), LONG);
     private final WebhookServer server = WebhookServer.start(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "/convert", WebhookServerTest::answer);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), onConvert(WebhookServerTest::answer));
+
+    private static Map<String, ReviewHandler> onConvert(UnaryOperator<String> answer) {
+        return Map.of("/convert", ReviewHandler.of(answer, body -> 6L * body.length));
+    }
 
     private static String answer(String body) {
         if (body.equals("nonsense")) {
@@ -109,12 +116,11 @@ class WebhookServerTest {
     @Test
     void aBodyThatIsTooLargeIsRefused() throws Exception {
         serve();
-        assertThat(send("POST", "/convert", new byte[WebhookServer.LARGEST_BODY])
-                        .status())
+        assertThat(send("POST", "/convert", new byte[ReviewMemory.LARGEST_BODY]).status())
                 .isEqualTo(200);
         // refused before all of it is read, so the client may see its connection closed first
         try {
-            assertThat(send("POST", "/convert", new byte[WebhookServer.LARGEST_BODY + 1])
+            assertThat(send("POST", "/convert", new byte[ReviewMemory.LARGEST_BODY + 1])
                             .status())
                     .isEqualTo(413);
         } catch (IOException e) {
@@ -126,14 +132,14 @@ class WebhookServerTest {
     void aRequestThatHasArrivedIsAnsweredBeforeTheServerCloses() throws Exception {
         var closing = new CompletableFuture<Thread>();
         try (var leaving =
-                WebhookServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "/convert", body -> {
+                WebhookServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), onConvert(body -> {
                     Thread closer = closing.join();
                     closer.start();
                     while (closer.isAlive() && closer.getState() != Thread.State.TIMED_WAITING) {
                         Thread.onSpinWait();
                     }
                     return body;
-                })) {
+                }))) {
             var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
             leaving.serve(serving.key(), List.of(serving.certificate()));
             closing.complete(new Thread(leaving::close));
@@ -174,8 +180,8 @@ class WebhookServerTest {
     @Test
     void aRequestThatArrivesTooSlowlyIsAskedToRetry() throws Exception {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (var slow =
-                WebhookServer.start(any, Map.of("/convert", WebhookServerTest::answer), Duration.ofMillis(50), false)) {
+        try (var slow = WebhookServer.start(
+                any, onConvert(WebhookServerTest::answer), Duration.ofMillis(50), new ReviewMemory(HEAP), false)) {
             assertThat(slow(slow)).startsWith("HTTP/1.1 503").containsIgnoringCase("\r\nRetry-After: 1\r\n");
         }
     }
@@ -187,12 +193,13 @@ class WebhookServerTest {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var busy = WebhookServer.start(
                 any,
-                Map.of("/convert", body -> {
+                onConvert(body -> {
                     entered.countDown();
                     await(leave);
                     return "{}";
                 }),
                 Duration.ofSeconds(10), // the first body has to arrive in this time, also on a busy machine
+                new ReviewMemory(HEAP),
                 false)) {
             var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
             busy.serve(serving.key(), List.of(serving.certificate()));
@@ -207,7 +214,7 @@ class WebhookServerTest {
 
     private WebhookServer start(UnaryOperator<String> answer, Duration longestWait, boolean awaitsQuiet) {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        var started = WebhookServer.start(any, Map.of("/convert", answer), longestWait, awaitsQuiet);
+        var started = WebhookServer.start(any, onConvert(answer), longestWait, new ReviewMemory(HEAP), awaitsQuiet);
         var serving = Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), LONG);
         started.serve(serving.key(), List.of(serving.certificate()));
         return started;

@@ -17,6 +17,7 @@ import io.operatorlib.admission.Verdict;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.conversion.Websites;
+import io.operatorlib.internal.http.ReviewHandler;
 import io.operatorlib.internal.http.WebhookListener;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
@@ -46,7 +47,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,10 +67,10 @@ class AdmissionInSimulationTest {
     private final Set<X509Certificate> authorities = new HashSet<>();
 
     private final class Replica implements WebhookListener {
-        private final Map<String, UnaryOperator<String>> answers;
+        private final Map<String, ReviewHandler> answers;
         private List<X509Certificate> chain = List.of();
 
-        Replica(Map<String, UnaryOperator<String>> answers) {
+        Replica(Map<String, ReviewHandler> answers) {
             this.answers = answers;
             replicas.add(this);
         }
@@ -114,7 +114,7 @@ class AdmissionInSimulationTest {
                 .findFirst()
                 .orElseThrow(() -> new IOException("unknown authority")));
         return Objects.requireNonNull(replicas.get(0).answers.get(Json.text(config, "service", "path")))
-                .apply(review);
+                .answer(review);
     }
 
     private static boolean signs(X509Certificate authority, X509Certificate served) {

@@ -80,7 +80,7 @@ final class SimulatedSite implements Site, AutoCloseable {
                             ports.kubeApi(),
                             ports.scheduler(),
                             new OperatorInternals(operator).crds(),
-                            answers -> listen(Objects.requireNonNull(answers.get(ConversionServer.PATH))),
+                            answers -> listen(Objects.requireNonNull(answers.get(ConversionServer.PATH))::answer),
                             ConversionWebhookManager.USUAL));
             running = operator.start(ports.environment());
         });

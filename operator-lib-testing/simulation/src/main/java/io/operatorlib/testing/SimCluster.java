@@ -2,7 +2,6 @@ package io.operatorlib.testing;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -557,6 +556,6 @@ public final class SimCluster {
     }
 
     private static JsonObject object(String json) {
-        return JsonParser.parseString(json).getAsJsonObject();
+        return io.operatorlib.testing.apiserver.internal.Json.parseReply(json);
     }
 }

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
@@ -60,6 +61,13 @@ public final class Json {
         } catch (IOException e) {
             throw new MalformedException(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Reads an object that this server has written. It can nest more deeply than Gson allows by default. */
+    public static JsonObject parseReply(String text) {
+        var reader = new JsonReader(new StringReader(text));
+        reader.setNestingLimit(Integer.MAX_VALUE);
+        return JsonParser.parseReader(reader).getAsJsonObject();
     }
 
     private static JsonElement read(JsonReader reader, String path, List<String> duplicates) throws IOException {

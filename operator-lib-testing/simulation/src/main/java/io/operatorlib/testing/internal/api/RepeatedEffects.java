@@ -2,7 +2,7 @@ package io.operatorlib.testing.internal.api;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Kernel;
@@ -88,8 +88,7 @@ public final class RepeatedEffects {
         }
         if (request.method() == ApiRequest.Method.POST
                 && request.body().startsWith("{")
-                && JsonParser.parseString(request.body()).getAsJsonObject().get("metadata")
-                        instanceof JsonObject meta) {
+                && Json.parse(request.body()).get("metadata") instanceof JsonObject meta) {
             String name = text(meta, meta.has("name") ? "name" : "generateName");
             if (isIntended("POST " + request.path() + "/" + name)) {
                 return true;
@@ -111,9 +110,8 @@ public final class RepeatedEffects {
             times.clear();
             return;
         }
-        if (!answer.startsWith("{")
-                || !(JsonParser.parseString(answer) instanceof JsonObject object)
-                || !(object.get("metadata") instanceof JsonObject meta)) {
+        JsonObject object = answer.startsWith("{") ? Json.parse(answer) : new JsonObject();
+        if (!(object.get("metadata") instanceof JsonObject meta)) {
             return; // a server of a test that answers something else
         }
         boolean onPurpose = isIntended(request);

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.api;
 
 import com.google.gson.stream.JsonReader;
+import io.operatorlib.internal.json.Nesting;
 import io.operatorlib.spi.ApiWatch;
 import java.io.IOException;
 import java.io.StringReader;
@@ -30,7 +31,7 @@ record WatchEvent(String type, String object, OptionalLong revision) {
     /** Parses a line of a watch; empty for bookmarks and errors. */
     static Optional<WatchEvent> of(ApiWatch.Line line) {
         var fields = new HashMap<String, String>();
-        try (var reader = new JsonReader(new StringReader(line.json()))) {
+        try (var reader = new JsonReader(Nesting.cut(new StringReader(line.json())))) {
             read(reader, fields);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

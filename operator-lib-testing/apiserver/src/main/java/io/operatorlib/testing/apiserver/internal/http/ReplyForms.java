@@ -2,10 +2,10 @@ package io.operatorlib.testing.apiserver.internal.http;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.table.Tables;
 import java.util.List;
 import java.util.Optional;
@@ -100,13 +100,13 @@ final class ReplyForms {
     private record Rewritten(UnaryOperator<JsonObject> rewrite) implements Form {
         @Override
         public String answer(String json) {
-            JsonObject answer = JsonParser.parseString(json).getAsJsonObject();
+            JsonObject answer = Json.parseReply(json);
             return isStatus(answer) ? json : rewrite.apply(answer).toString();
         }
 
         @Override
         public String event(String json) {
-            JsonObject event = JsonParser.parseString(json).getAsJsonObject();
+            JsonObject event = Json.parseReply(json);
             JsonObject object = event.getAsJsonObject("object");
             if (isStatus(object)) {
                 return json;

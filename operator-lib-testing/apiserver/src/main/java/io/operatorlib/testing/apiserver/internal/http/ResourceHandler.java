@@ -2,13 +2,13 @@ package io.operatorlib.testing.apiserver.internal.http;
 
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.Caller;
+import io.operatorlib.testing.apiserver.internal.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -133,8 +133,8 @@ final class ResourceHandler {
 
     private static boolean isJson(String text) {
         try {
-            return JsonParser.parseString(text).isJsonObject();
-        } catch (com.google.gson.JsonParseException e) {
+            return Json.parse(text).value().isJsonObject();
+        } catch (Json.MalformedException e) {
             return false;
         }
     }

@@ -111,7 +111,7 @@ class BuggyOperatorsTest {
     void anOperatorThatRecreatesObjectsIsFoundByTheNumberOfCreations() {
         var table = Chaos.of(1).crashPoints(BuggyOperator.MAKES_ANEW.scenario());
         assertThatThrownBy(table::orThrow)
-                .hasMessageContaining("another number of objects was created")
+                .hasMessageContaining("more objects were created than in runs without faults")
                 .hasMessageContaining("configmaps: created 4 and deleted 2");
         assertThat(table.failures()).noneMatch(failure -> failure.message().contains("the final state differs"));
     }

@@ -42,8 +42,8 @@ final class YamlDocuments {
 
     YamlDocuments(String text, YamlReader rules, int mostAliasedMiB) {
         if (text.lines().anyMatch(each -> each.length() > LONGEST_LINE_MIB << 20)) {
-            throw new IllegalArgumentException(
-                    "it has a line of more than " + LONGEST_LINE_MIB + " MiB: break the line, or write the file as JSON");
+            throw new IllegalArgumentException("it has a line of more than " + LONGEST_LINE_MIB
+                    + " MiB: break the line, or write the file as JSON");
         }
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE); // the reader has checked the size

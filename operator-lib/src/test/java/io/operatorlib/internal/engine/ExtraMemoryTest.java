@@ -18,8 +18,8 @@ class ExtraMemoryTest {
 
     @Test
     void hundredsOfSmallResourcesFitAndLeaveRoomForALargeFreshKey() {
-assertThat(fill(2_000)).isBetween(300, 400);
-assertThat(memory.reserveForFreshKey(ExtraMemory.estimate(1_000_000))).isTrue();
+        assertThat(fill(2_000)).isBetween(300, 400);
+        assertThat(memory.reserveForFreshKey(ExtraMemory.estimate(1_000_000))).isTrue();
     }
 
     @Test

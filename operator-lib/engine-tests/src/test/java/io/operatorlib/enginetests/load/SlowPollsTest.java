@@ -115,9 +115,9 @@ class SlowPollsTest {
 
         assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(1));
         assertThat(crowd.cluster.isReady(APP, OTHER)).isTrue();
-crowd.cluster.create(APP, "new", new Spec(1, ""));
-assertThat(crowd.time(() -> crowd.cluster.isReady(APP, "new"))).isLessThanOrEqualTo(ofSeconds(1));
-assertThat(server.mostOpen).isEqualTo(ExternalStatePoller.PLACES);
+        crowd.cluster.create(APP, "new", new Spec(1, ""));
+        assertThat(crowd.time(() -> crowd.cluster.isReady(APP, "new"))).isLessThanOrEqualTo(ofSeconds(1));
+        assertThat(server.mostOpen).isEqualTo(ExternalStatePoller.PLACES);
     }
 
     @ParameterizedTest

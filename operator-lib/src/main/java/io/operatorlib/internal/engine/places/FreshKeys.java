@@ -110,7 +110,9 @@ public final class FreshKeys {
 
         /** Events elsewhere can prolong a burst, so it also ends for a key whose own namespace has paused. */
         boolean hasEnded(ResourceKey key, long now) {
-            return now - lastInNamespace.getOrDefault(key.namespace(), last) >= GAP || now - last >= GAP || now - began >= LONGEST_BURST;
+            return now - lastInNamespace.getOrDefault(key.namespace(), last) >= GAP
+                    || now - last >= GAP
+                    || now - began >= LONGEST_BURST;
         }
 
         boolean isLarge() {
@@ -138,10 +140,10 @@ public final class FreshKeys {
         remove(key);
         var entry = new Entry(key, ++arrivals, burst);
         if (burst.keys.add(key)) {
-burst.last = now;
-burst.lastInNamespace.put(key.namespace(), now);
-}
-burst.lastNumber = entry.number;
+            burst.last = now;
+            burst.lastInNamespace.put(key.namespace(), now);
+        }
+        burst.lastNumber = entry.number;
         entries.put(key, entry);
         byArrival.put(entry.number, entry);
     }
@@ -171,7 +173,8 @@ burst.lastNumber = entry.number;
                 extra.burst.sickNamespaces.add(key.namespace());
             }
             if (now - extra.began >= CallTimes.SLOW.toNanos()) {
-                suspects.computeIfAbsent(extra.burst, burst -> new HashSet<>(burst.sickNamespaces)).add(key.namespace());
+                suspects.computeIfAbsent(extra.burst, burst -> new HashSet<>(burst.sickNamespaces))
+                        .add(key.namespace());
             } else if (extra.burst.isLarge()) {
                 untried.add(extra.burst);
             }
@@ -182,8 +185,8 @@ burst.lastNumber = entry.number;
             Entry entry = newest.next();
             Burst burst = entry.burst;
             boolean isLast = entry.number == burst.lastNumber;
-boolean isCrowd = burst.isCrowd(entry.key, suspects.getOrDefault(burst, burst.sickNamespaces));
-if (!isLast && burst.isCrowd(entry.key, burst.sickNamespaces)) {
+            boolean isCrowd = burst.isCrowd(entry.key, suspects.getOrDefault(burst, burst.sickNamespaces));
+            if (!isLast && burst.isCrowd(entry.key, burst.sickNamespaces)) {
                 newest.remove();
                 entries.remove(entry.key);
             } else if ((!isCrowd || (isLast && now - burst.last >= GAP))
@@ -218,7 +221,7 @@ if (!isLast && burst.isCrowd(entry.key, burst.sickNamespaces)) {
         served.remove(key);
         Extra extra = extras.get(key);
         if (extra != null && isSick) {
-extra.burst.sickNamespaces.add(key.namespace());
+            extra.burst.sickNamespaces.add(key.namespace());
         }
         if (extra != null && (end == End.DONE || end == End.UNFINISHED) && !isSick) {
             served.put(key, now);

@@ -384,7 +384,11 @@ final class ExternalStateTable {
         while (!edits.isEmpty() && places.hasRoomForEdit(now)) {
             Slot slot = edits.removeFirst();
             var entry = entries.get(slot);
-            if (entry != null && (entry.editedAt != null || entry.shown.equals(NOT_YET)) && entry.poll == null && !entry.acting && !entry.postponed) {
+            if (entry != null
+                    && (entry.editedAt != null || entry.shown.equals(NOT_YET))
+                    && entry.poll == null
+                    && !entry.acting
+                    && !entry.postponed) {
                 removeDue(slot);
                 entry.awaitsBlocked = false;
                 return Optional.of(begin(slot, entry, now));
@@ -395,9 +399,9 @@ final class ExternalStateTable {
 
     private Poll begin(Slot slot, Entry entry, long now) {
         if (entry.blocked != null) {
-places.displace(entry.blocked); // or the polls of one resource would take all places in turn
-}
-var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos(), findOutlook(slot));
+            places.displace(entry.blocked); // or the polls of one resource would take all places in turn
+        }
+        var poll = new Poll(slot, entry.actions, now, now + entry.deadline.toNanos(), findOutlook(slot));
         entry.poll = poll;
         entry.reports |= entry.refreshReports;
         entry.refreshReports = false;

@@ -100,7 +100,9 @@ final class PollPlaces {
     /** Takes the place from a poll, unless the limit is a hard one, or there is no memory for it. */
     void displace(Poll poll) {
         long bytes = ExtraMemory.estimate(poll.bytesOfJson);
-        if (placed.contains(poll) && rules.extras().isPresent() && rules.extras().get().reserve(bytes)) {
+        if (placed.contains(poll)
+                && rules.extras().isPresent()
+                && rules.extras().get().reserve(bytes)) {
             placed.remove(poll);
             displaced.put(poll, bytes);
         }
@@ -108,7 +110,9 @@ final class PollPlaces {
 
     /** Takes the places from the waiting polls that may leave them, and finds those that have become stuck. */
     void update(long now, Predicate<Poll> mayLeave) {
-        List.copyOf(placed).stream().filter(poll -> isWaiting(poll, now) && mayLeave.test(poll)).forEach(this::displace);
+        List.copyOf(placed).stream()
+                .filter(poll -> isWaiting(poll, now) && mayLeave.test(poll))
+                .forEach(this::displace);
         overdue.stream().filter(poll -> untilStuck(poll, now) <= 0).forEach(stuck::add);
         overdue.removeIf(stuck::contains);
     }

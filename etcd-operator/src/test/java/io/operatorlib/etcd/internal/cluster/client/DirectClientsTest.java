@@ -29,7 +29,7 @@ class DirectClientsTest {
     @Test
     void theChannelToAMemberUsesNoProxy() throws Exception {
         try (var questions = ProxyQuestions.record();
-                var member = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                var member = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var channels = new EtcdChannels()) {
             var endpoint =
                     new Etcd.Endpoint("http://db-1.db.default.svc:2380", "http://127.0.0.1:" + member.getLocalPort());
@@ -55,7 +55,7 @@ class DirectClientsTest {
 
     @Test
     void aRequestByHttpUsesNoProxy() throws Exception {
-        HttpServer member = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer member = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (var questions = ProxyQuestions.record()) {
             int port = start(member);
 
@@ -76,7 +76,7 @@ class DirectClientsTest {
         var authority = Certificate.authority("ca", now, day);
         var certificate = authority.issue("db-1", List.of("db-1.db.default.svc"), now, day);
         var credentials = new Credentials(authority.chain(), certificate.chain(), certificate.key(), "", "");
-        HttpsServer member = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpsServer member = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         member.setHttpsConfigurator(new HttpsConfigurator(certificate.clientContext(authority.chain())));
         try {
             String url = "https://127.0.0.1:" + start(member);

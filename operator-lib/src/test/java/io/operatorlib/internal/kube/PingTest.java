@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.kubernetes.client.openapi.ApiClient;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiWatch;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class PingTest {
     @Timeout(60)
     void aPingPassesNoQueueOfTheApiServer() throws Exception {
         var pings = new LinkedBlockingQueue<String>();
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/api", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().flush(); // and the watch stays open

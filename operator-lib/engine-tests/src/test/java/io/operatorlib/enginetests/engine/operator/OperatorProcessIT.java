@@ -179,8 +179,8 @@ class OperatorProcessIT {
     void itPrintsWhatItIsAskedForAndEnds() throws Exception {
         var server = ApiServer.create(scheduler);
         try (var https = ApiServerHttps.start(server, scheduler, ApiServerHttps.Listen.loopback())) {
-            assertThat(printed(https, 0, "definitions")).contains("name: greetings.demo.operatorlib.io");
-            assertThat(printed(https, 0, "roles")).contains("kind: ClusterRole");
+            assertThat(printed(https, 0, "crds")).contains("name: greetings.demo.operatorlib.io");
+            assertThat(printed(https, 0, "rbac")).contains("kind: ClusterRole");
             new CrdRegistrar(server.as(Caller.ADMIN), scheduler, "greeter").register(Crd.hub(World.GREETING));
             greet(server, "hello", "a");
             assertThat(printed(https, 0, "dry-run")).contains("hello-page");

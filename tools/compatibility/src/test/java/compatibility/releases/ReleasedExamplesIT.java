@@ -120,6 +120,8 @@ class ReleasedExamplesIT {
                 .successful();
         var project = createProject("docs");
         project.copy(release.resolve("docs/target/generated-sources/annotations"), "src/main/java", identity());
+        String services = "META-INF/services"; // the annotation processor lists Gson's adapters there
+        project.copy(release.resolve("docs/target/classes/" + services), "src/main/resources/" + services, identity());
         Path tests = project.folder().resolve("src/test/java");
         for (String entry : readList("left-out.txt")) {
             Path leftOut = tests.resolve(entry);

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A value that nests too deeply harms only its own object, and is never lost. */
+/** A value that exceeds the nesting limit makes only its own object undecodable, and is never lost. */
 class DeepValuesTest {
     record Spec(int size, @Nullable Object settings) {}
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Controller;
+import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
@@ -30,6 +31,28 @@ class LateDeletionTest {
     private static final int COLLECTIONS = 6;
 
     private boolean deaf;
+    private String lateEvents = "";
+
+    private record DropUser() implements ExternalAction {}
+
+    /** The reply to the removal of the last finalizer has the version that the resource had before, and that the cache shows. */
+    @Test
+    void aCleanupDoesNotRunAgainForAResourceThatIsGone() {
+        var drops = new AtomicInteger();
+        var controller = Controller.of(World.GREETING)
+                .handles(DropUser.class, (action, seen, context) -> drops.incrementAndGet())
+                .cleanup(
+                        "example.com/user",
+                        seen -> Plan.of(new GreetingStatus(0))
+                                .run(new DropUser())
+                                .forget("user"))
+                .reconcile(seen -> Plan.of(new GreetingStatus(1)).remember("user", "a"));
+        lateEvents = "DELETED";
+
+        effectsWhileItsDeletionIsLate(controller, world -> world.deleteGreeting("hello"));
+
+        assertThat(drops).hasValue(1);
+    }
 
     @Test
     void childrenAreNotMadeAgainForASettledResourceThatIsGone() {
@@ -132,7 +155,7 @@ class LateDeletionTest {
                 return kept.remove();
             }
             var next = watch.next(LOOK.compareTo(atMost) < 0 ? LOOK : atMost);
-            if (deaf && next instanceof Line) {
+            if (deaf && next instanceof Line line && line.json().contains(lateEvents)) {
                 kept.add(next);
                 return new Idle();
             }

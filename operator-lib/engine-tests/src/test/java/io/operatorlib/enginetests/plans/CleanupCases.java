@@ -142,6 +142,21 @@ interface CleanupCases {
     }
 
     @Test
+    default void aRetainedSecretThatTheCleanupDeletesIsNotGeneratedByItsNextPlan() {
+        Reconciler<Spec, Status> generate = seen ->
+                nothing().generate(RecoveryCases.credentials(seen, "login").retained());
+        deleteWith(generate, seen -> {
+            var plan = generate.reconcile(seen);
+            return seen.owned(V1Secret.class, "a-login")
+                    .map(secret -> plan.delete(secret).waitUntil(false, "the Secret is gone"))
+                    .orElse(plan);
+        });
+
+        awaitDeletion();
+        assertThat(shop().get(ChildCases.SECRETS, "a-login").keySet()).isEmpty();
+    }
+
+    @Test
     default void aCleanupThatForgetsAValueEnds() {
         var dropped = deleteWith(
                 seen -> nothing().remember("user", "a"),

@@ -122,7 +122,11 @@ final class Finalizers<S, T> {
         meta.addProperty("resourceVersion", version);
         meta.add("finalizers", Json.array(finalizers));
         try {
-            writer.mergePatch(attempt, target, Json.with(new JsonObject(), "metadata", meta));
+            JsonObject result = writer.mergePatch(attempt, target, Json.with(new JsonObject(), "metadata", meta));
+            // if the patch ends the deletion, the API server stores nothing, and replies with the former version
+            if (finalizers.isEmpty() && Json.resourceVersion(result).equals(version)) {
+                writer.absent(attempt, target, resource.uid());
+            }
         } catch (ApiException e) {
             if (e.conflict() || e.notFound()) {
                 // until the cache has caught up, the same plan would be made and carried out again at once

@@ -54,10 +54,10 @@ public final class ProtectedKeys {
 
     /**
      * Forgets that a Secret was generated, so that its deletion is not reported as {@code SecretLost}. This comes first, because
-     * after the deletion no plan names the Secret any more.
+     * after the deletion no plan names the Secret any more. A cleanup keeps the record, or its next plan would generate the Secret again.
      */
     public void retire(ReconcileAttempt attempt, ObjectRef target, Snapshot<?, ?> from) {
-        if (UnownedSecrets.isSecret(target.kind())) {
+        if (UnownedSecrets.isSecret(target.kind()) && !from.meta().deleting()) {
             objects.memory().remember(attempt, memoryOf(target, from), null, from);
         }
     }

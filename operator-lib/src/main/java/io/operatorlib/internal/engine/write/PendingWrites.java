@@ -95,6 +95,10 @@ public final class PendingWrites {
         expect(resource, target, new Expected.Deleted(uid, repliedAt));
     }
 
+    void absent(ResourceKey resource, ObjectRef target, String uid, long repliedAt) {
+        expect(resource, target, new Expected.Absent(uid, repliedAt));
+    }
+
     void unknown(ResourceKey resource, ObjectRef target) {
         expect(resource, target, new Expected.Unknown());
     }

@@ -252,6 +252,11 @@ public final class Writer {
         pendingWrites.deleted(attempt.key(), target, uid, scheduler.nanoTime());
     }
 
+    /** Records that a write has ended the deletion of an object, so that a cache which still shows it is stale. */
+    public void absent(ReconcileAttempt attempt, ObjectRef target, String uid) {
+        pendingWrites.absent(attempt.key(), target, uid, scheduler.nanoTime());
+    }
+
     /** Records that the state of an object is unknown and has to be read from the API server. */
     public void unknown(ReconcileAttempt attempt, ObjectRef target) {
         pendingWrites.unknown(attempt.key(), target);

@@ -10,6 +10,10 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.ToNumberPolicy;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -26,6 +30,9 @@ import org.yaml.snakeyaml.Yaml;
 public record Doc(JsonElement json) {
     public static final Doc NONE = new Doc(JsonNull.INSTANCE);
 
+    /** The API server stores 10,000 levels, and a list adds two. Gson's own limit would let one object hide all others. */
+    private static final int DEEPEST = 10_002;
+
     private static final Gson GSON = new GsonBuilder()
             .setPrettyPrinting()
             .disableHtmlEscaping()
@@ -35,9 +42,11 @@ public record Doc(JsonElement json) {
     /** {@link #NONE} unless the text is a JSON object. */
     public static Doc parse(String text) {
         try {
-            var parsed = JsonParser.parseString(text);
-            return parsed.isJsonObject() ? new Doc(parsed) : NONE;
-        } catch (JsonParseException e) {
+            var reader = new JsonReader(new StringReader(text));
+            reader.setNestingLimit(DEEPEST);
+            var parsed = JsonParser.parseReader(reader);
+            return parsed.isJsonObject() && reader.peek() == JsonToken.END_DOCUMENT ? new Doc(parsed) : NONE;
+        } catch (JsonParseException | IOException e) {
             return NONE;
         }
     }

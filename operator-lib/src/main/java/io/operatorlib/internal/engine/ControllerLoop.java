@@ -403,11 +403,11 @@ final class ControllerLoop<S, T> {
             endWrites(key, result, requeueAfter);
             requeueAfter.ifPresent(time -> {
                 reasons.note(key, "its last plan asked for it");
-                queue.addAfter(key, time);
+                setTimer(key, time);
             });
             done.repeatAfter().ifPresent(time -> {
                 reasons.note(key, "a part of its last plan had to wait");
-                queue.addAfter(key, time);
+                setTimer(key, time);
             });
         } else {
             // the resource does not exist: only if it is created again
@@ -415,6 +415,11 @@ final class ControllerLoop<S, T> {
             watchdog.forget(key);
             queue.settle(key);
         }
+    }
+
+    private void setTimer(ResourceKey key, Duration delay) {
+        fresh.setTimer(key, scheduler.nanoTime() + WorkQueue.toNanos(delay));
+        queue.addAfter(key, delay);
     }
 
     private static FreshKeys.End classify(End end) {

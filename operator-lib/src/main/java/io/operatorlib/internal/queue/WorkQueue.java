@@ -124,7 +124,7 @@ public final class WorkQueue<K> {
             if (delay.isZero() || delay.isNegative()) {
                 addNow(key, now, State.RUNNING_AGAIN, Priority.NORMAL);
             } else {
-                delayed.putIfEarlier(key, now + nanos(delay));
+                delayed.putIfEarlier(key, now + toNanos(delay));
             }
             woken = toWake(now);
         }
@@ -148,7 +148,7 @@ public final class WorkQueue<K> {
                 return;
             }
             int count = failures.merge(key, 1, (old, one) -> old == Integer.MAX_VALUE ? old : old + one);
-            delayed.put(key, now + Math.max(nanos(backoff.delay(count)), nanos(atLeast)));
+            delayed.put(key, now + Math.max(toNanos(backoff.delay(count)), toNanos(atLeast)));
             woken = toWake(now);
         }
         metrics.retried();
@@ -336,7 +336,8 @@ public final class WorkQueue<K> {
         }
     }
 
-    private static long nanos(Duration delay) {
-        return (delay.compareTo(LONGEST_DELAY) < 0 ? delay : LONGEST_DELAY).toNanos();
+    /** The length of a delay as the queue counts it. */
+    public static long toNanos(Duration delay) {
+        return delay.isNegative() ? 0 : (delay.compareTo(LONGEST_DELAY) < 0 ? delay : LONGEST_DELAY).toNanos();
     }
 }

@@ -18,6 +18,7 @@ import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.ApiFault;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +79,49 @@ class SlowActionsTest {
         }
         server.health = Health.WELL;
         crowd.awaitAllReady(ofMinutes(3));
+    }
+
+    @Test
+    @ShortCase
+    void theTimerOfAHealthyResourcePassesTheCrowd() {
+        var plans = new AtomicInteger();
+        crowd.start(scheduler -> Crowd.controller()
+                .handles(Register.class, (action, seen, context) -> server.call(scheduler))
+                .reconcile(seen -> {
+                    if (!seen.spec().server().isEmpty()) {
+                        return Crowd.planSettings(seen)
+                                .run(new Register(seen.spec().size()));
+                    }
+                    plans.incrementAndGet();
+                    return Crowd.planSettings(seen).requeueAfter(ofSeconds(30));
+                }));
+        crowd.populate(30);
+        editAllWhile(Health.HANGS, Duration.ZERO);
+        plans.set(0);
+
+        crowd.pass(125);
+
+        assertThat(plans).hasValue(4);
+    }
+
+    @Test
+    @ShortCase
+    void resourcesWhoseTimersHangInTurnLeaveTheExtraThreadsToEdits() {
+        crowd.start(scheduler -> Crowd.controller()
+                .handles(Register.class, (action, seen, context) -> server.call(scheduler))
+                .reconcile(seen -> seen.spec().server().isEmpty()
+                        ? Crowd.planSettings(seen)
+                        : Crowd.planSettings(seen).run(new Register(1)).requeueAfter(ofSeconds(30))));
+        crowd.populate(0);
+        for (int i = 0; i < 15; i++) {
+            crowd.create(1, "server" + i);
+            crowd.pass(2);
+        }
+        server.fallSick(Health.HANGS, Duration.ZERO);
+        crowd.pass(25);
+
+        assertThat(crowd.timeEdit(OTHER)).isLessThanOrEqualTo(ofSeconds(2));
+        assertThat(server.mostOpen).isEqualTo(Controller.WORKERS + 2);
     }
 
     @Test

@@ -10,12 +10,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
 import io.operatorlib.enginetests.load.Server.Health;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,9 +33,12 @@ import testsupport.ShortCase;
 class SlowPollsTest {
     record Check(boolean works) {}
 
+    record Repair() implements ExternalAction {}
+
     private final Crowd crowd = new Crowd();
     private final Server server = new Server();
     private boolean otherWorks = true;
+    private boolean otherFailsOnce;
 
     @AfterEach
     void close() {
@@ -43,6 +49,10 @@ class SlowPollsTest {
         crowd.start(scheduler -> limits.apply(Crowd.controller())
                 .polls(Check.class, ofSeconds(10), seen -> {
                     if (seen.spec().server().isEmpty()) {
+                        if (otherFailsOnce) {
+                            otherFailsOnce = false;
+                            throw new IOException("connection reset");
+                        }
                         return new Check(otherWorks);
                     }
                     server.call(scheduler);
@@ -81,6 +91,48 @@ class SlowPollsTest {
 
         server.health = Health.WELL;
         crowd.awaitAllReady(ofMinutes(3));
+    }
+
+    @Test
+    @ShortCase
+    void anEditThatNeedsAnActionAndASecondPollPassesTheCrowd() {
+        crowd.start(scheduler -> Crowd.controller()
+                .polls(Check.class, ofSeconds(10), seen -> {
+                    if (!seen.spec().server().isEmpty()) {
+                        server.call(scheduler);
+                    }
+                    return new Check(seen.spec().size() == 1 || otherWorks);
+                })
+                .handles(Repair.class, (action, seen, context) -> otherWorks = true)
+                .reconcile(seen -> {
+                    Optional<Boolean> works =
+                            seen.externalState(Check.class).known().map(Check::works);
+                    var plan = Plan.of(new Status(0)).condition(Condition.ready(works.orElse(false), "Checked", ""));
+                    return works.orElse(true) ? plan : plan.run(new Repair());
+                }));
+        crowd.populate(60);
+        server.fallSick(Health.HANGS, Duration.ZERO);
+        crowd.pass(15);
+        otherWorks = false;
+
+        crowd.edit(OTHER);
+
+        assertThat(crowd.time(() -> otherWorks && crowd.cluster.isReady(APP, OTHER)))
+                .isLessThanOrEqualTo(ofSeconds(2));
+    }
+
+    @Test
+    @ShortCase
+    void oneQuickFailureIsRetriedAheadOfTheRetriesThatBlock() {
+        start(10, controller -> controller);
+        server.fallSick(Health.BLOCKS, ofSeconds(130));
+        crowd.pass(400);
+        otherFailsOnce = true;
+        assertThat(crowd.time(() -> !otherFailsOnce)).isLessThanOrEqualTo(ofSeconds(11));
+
+        crowd.pass(2);
+
+        assertThat(crowd.cluster.isReady(APP, OTHER)).isTrue();
     }
 
     @Test

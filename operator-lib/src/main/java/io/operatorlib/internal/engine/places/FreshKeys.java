@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.places;
 
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.queue.DelayQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 /**
  * Chooses the keys that get an extra thread while a controller's workers are waiting. A state machine without threads or a clock.
  *
- * <p>A key is <em>fresh</em> from the event that queues it until its reconcile begins, so a retry never is. Events of different keys that follow each other
+ * <p>A key is <em>fresh</em> from the event or the timer that queues it until its reconcile begins, so a retry never is. Events of different keys that follow each other
  * within a second are a <em>burst</em>. A reconcile is <em>sick</em> if it takes more than three seconds, or fails after waiting. Nothing tells which
  * server a reconcile will call, so a burst is judged by trying one of its keys:
  *
@@ -27,6 +28,7 @@ import java.util.TreeMap;
  *   <li>A large burst gets one extra thread at a time. While that reconcile waits, the burst's keys of its namespace are a <em>crowd</em>, and one of
  *       another namespace is tried. With two such namespaces, the whole burst is a crowd. A sick reconcile leaves its crowd to the workers for good.
  *   <li>The last key of a crowd is tried once the burst has ended, because it may be a user's edit that has just followed the crowd.
+ *   <li>Timers get at most two extra threads.
  *   <li>Keys of namespaces in which nothing runs come first, and then the newest.
  * </ol>
  *
@@ -39,6 +41,9 @@ public final class FreshKeys {
 
     /** Resources of one namespace that fall sick one by one leave some extra threads to the other namespaces. */
     private static final int MOST_IN_NAMESPACE = 6;
+
+    /** Timers are spread out, so their resources fall sick one by one. They must not take the extra threads that edits need. */
+    private static final int MOST_FOR_TIMERS = 2;
 
     /** One commit or one {@code kubectl apply} changes its resources faster than this. */
     private static final long GAP = Duration.ofSeconds(1).toNanos();
@@ -69,6 +74,8 @@ public final class FreshKeys {
     /** When an extra thread has served each key, the earliest first. */
     private final Map<ResourceKey, Long> served = new LinkedHashMap<>();
 
+    private final DelayQueue<ResourceKey> timers = new DelayQueue<>();
+
     private long arrivals;
 
     /** Why a key is queued. Each cause has its own bursts, so the events of children cannot hide a user's edit. */
@@ -78,7 +85,9 @@ public final class FreshKeys {
         /** Something else that it observes has changed. */
         INPUT,
         /** An input has changed shortly after an extra thread has served the resource. */
-        FOLLOW_UP
+        FOLLOW_UP,
+        /** The time has come for which its last plan has asked. */
+        TIMER
     }
 
     /** How a reconcile has ended. */
@@ -129,7 +138,8 @@ public final class FreshKeys {
     public synchronized void arrive(ResourceKey key, Cause given, long now) {
         Entry before = entries.get(key);
         Cause cause = given == Cause.INPUT && isFollowedUp(key, now) ? Cause.FOLLOW_UP : given;
-        if ((cause == Cause.INPUT && sick.contains(key)) || (before != null && cause != Cause.EDIT)) {
+        boolean isRoutine = cause == Cause.INPUT || cause == Cause.TIMER;
+        if ((isRoutine && sick.contains(key)) || (before != null && cause != Cause.EDIT)) {
             return;
         }
         Burst burst = latest.get(cause);
@@ -148,6 +158,18 @@ public final class FreshKeys {
         byArrival.put(entry.number, entry);
     }
 
+    /** Notes that a key will be queued at this time, because its last plan has asked for that. The next reconcile ends its timers. */
+    public synchronized void setTimer(ResourceKey key, long time) {
+        timers.putIfEarlier(key, time);
+    }
+
+    /** Each timer arrives with the time at which it was due, because bursts are told apart by those times. */
+    private void admitTimers(long now) {
+        for (var left = timers.left(now); left.isPresent() && left.getAsLong() <= 0; left = timers.left(now)) {
+            arrive(timers.poll(now).orElseThrow(), Cause.TIMER, now + left.getAsLong());
+        }
+    }
+
     private boolean isFollowedUp(ResourceKey key, long now) {
         for (var times = served.values().iterator(); times.hasNext() && now - times.next() >= FOLLOW_UPS; ) {
             times.remove();
@@ -164,6 +186,11 @@ public final class FreshKeys {
         if (extras.size() >= MOST_EXTRAS) {
             return List.of();
         }
+        admitTimers(now);
+        boolean takesTimer = extras.values().stream()
+                        .filter(extra -> extra.burst.cause == Cause.TIMER)
+                        .count()
+                < MOST_FOR_TIMERS;
         var untried = new HashSet<Burst>();
         var inNamespace = new HashMap<String, Integer>();
         var suspects = new HashMap<Burst, Set<String>>();
@@ -191,6 +218,7 @@ public final class FreshKeys {
                 entries.remove(entry.key);
             } else if ((!isCrowd || (isLast && now - burst.last >= GAP))
                     && !untried.contains(burst)
+                    && (takesTimer || burst.cause != Cause.TIMER)
                     && inNamespace.getOrDefault(entry.key.namespace(), 0) < MOST_IN_NAMESPACE) {
                 found.add(entry.key);
             }
@@ -207,6 +235,7 @@ public final class FreshKeys {
 
     /** Notes that a worker or an extra thread begins to reconcile a key, which serves all its events so far. */
     public synchronized void begin(ResourceKey key) {
+        timers.remove(key);
         remove(key);
     }
 

@@ -59,6 +59,9 @@ final class ExternalStateTable {
     /** Only the newest edits can get the places for edits. Earlier ones are a crowd, and wait for their turn. */
     private static final int NEWEST_EDITS = 16;
 
+    /** So long after an edit, the poll after an action still belongs to that edit. */
+    private static final long FOLLOW_UPS = Duration.ofSeconds(10).toNanos();
+
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
 
@@ -108,6 +111,7 @@ final class ExternalStateTable {
         private @Nullable Long refreshBy; // the latest time for the next poll
         private boolean refreshReports; // that poll causes a reconcile whatever it finds
         private @Nullable Long editedAt; // of the first edit that no poll has seen
+        private long lastEdit; // or the beginning of the polls
         private boolean postponed;
         private int changedInputs; // in quick succession
         private long inputChangedAt;
@@ -115,14 +119,15 @@ final class ExternalStateTable {
         private @Nullable Poll blocked; // the last overdue poll, while its thread runs
         private boolean awaitsBlocked;
 
-        private Entry(Duration deadline) {
+        private Entry(Duration deadline, long now) {
+            this.lastEdit = now;
             this.deadline = deadline;
         }
     }
 
     /** Begins to poll a slot, unless it is polled already. */
     synchronized void track(Slot slot, Duration deadline, long now) {
-        if (entries.putIfAbsent(slot, new Entry(deadline)) == null) {
+        if (entries.putIfAbsent(slot, new Entry(deadline, now)) == null) {
             due.put(slot, now);
             noteEdit(slot);
         }
@@ -178,7 +183,18 @@ final class ExternalStateTable {
                     ? INEFFECTIVE_ACTIONS.delay(entry.ineffectiveActions - 1L)
                     : Duration.ZERO;
             dueUnlessInFlight(entry, slot, now + wait.toNanos());
+            if (followsEdit(entry, now)) {
+                noteEdit(slot);
+            }
         }
+    }
+
+    /** Tells whether a healthy resource needs the poll after an action to complete its edit. */
+    private static boolean followsEdit(Entry entry, long now) {
+        return entry.shown.equals(AFTER_ACTION)
+                && entry.ineffectiveActions <= 1
+                && !entry.wasSlow
+                && now - entry.lastEdit < FOLLOW_UPS;
     }
 
     /** Polls a slot without delay, because another slot of its resource shows that the actions had an effect. */
@@ -253,6 +269,7 @@ final class ExternalStateTable {
     synchronized void edited(Slot slot, long now) {
         var entry = entries.get(slot);
         if (entry != null && entry.editedAt == null) {
+            entry.lastEdit = now;
             entry.editedAt = now;
             noteEdit(slot);
         }
@@ -385,7 +402,7 @@ final class ExternalStateTable {
             Slot slot = edits.removeFirst();
             var entry = entries.get(slot);
             if (entry != null
-                    && (entry.editedAt != null || entry.shown.equals(NOT_YET))
+                    && (entry.editedAt != null || entry.shown.equals(NOT_YET) || followsEdit(entry, now))
                     && entry.poll == null
                     && !entry.acting
                     && !entry.postponed) {
@@ -433,7 +450,8 @@ final class ExternalStateTable {
         if (entry == null || entry.editedAt != null) {
             return Outlook.QUICK;
         }
-        if (retries.isPresent() && entry.failures > 0) {
+        // one quick failure, such as a reset connection, is no reason to queue behind the retries that hang
+        if (retries.isPresent() && entry.failures > (entry.wasSlow ? 0 : 1)) {
             return Outlook.RETRY;
         }
         return entry.wasSlow ? Outlook.SLOW : Outlook.QUICK;

@@ -183,6 +183,22 @@ class DeepValuesTest {
     }
 
     @Test
+    void aCleanupDoesNotEndWhileTheStatusCannotBeRead() {
+        start(reporting(Controller.of(APP)));
+        patch(APPS + "/a/status", "{\"status\":{\"details\":" + DEEP + "}}");
+        cluster.delete(APPS + "/a");
+        settle();
+
+        assertThat(cluster.get(APPS + "/a")).isPresent();
+        assertThat(cluster.list("/apis/events.k8s.io/v1/namespaces/default/events")
+                        .toString())
+                .contains("the finalizer stays, because the status", "remove the finalizer example.com/cleanup");
+
+        patch(APPS + "/a/status", "{\"status\":{\"details\":null}}");
+        assertThat(cluster.get(APPS + "/a")).isEmpty();
+    }
+
+    @Test
     void aDeepChildStopsOnlyItsOwner() {
         start(reporting(Controller.of(APP).owns(PART)));
         String uid = Json.uid(cluster.get(APPS + "/a").orElseThrow());

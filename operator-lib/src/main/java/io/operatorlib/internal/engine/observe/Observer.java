@@ -99,7 +99,7 @@ public final class Observer<S, T> {
             JsonObject object = stored.json();
             var children = new ArrayList<Children<?>>();
             var seen = buildObservation(stored, () -> object, lastOutcome, states, children::add);
-            Gaps missing = gaps.plus(findUnreadableStatuses(seen.build(), object));
+            Gaps missing = addUnreadableStatuses(gaps, seen.build(), object);
             missing.all().forEach(seen::unknown);
             more.accept(seen);
             lookUp(seen);
@@ -107,15 +107,14 @@ public final class Observer<S, T> {
         });
     }
 
-    /** Why the resource, or a custom resource that it owns or watches, has lost its status in an observation. */
-    private List<String> findUnreadableStatuses(Observed<S, T> seen, JsonObject resource) {
+    /** Adds why the resource, or a custom resource that it owns or watches, has lost its status in an observation. */
+    private Gaps addUnreadableStatuses(Gaps gaps, Observed<S, T> seen, JsonObject resource) {
+        Optional<String> own =
+                seen.status().isEmpty() ? incompleteReads.checkStatus(controller.kind(), resource) : Optional.empty();
         var found = new ArrayList<String>();
-        if (seen.status().isEmpty()) {
-            incompleteReads.checkStatus(controller.kind(), resource).ifPresent(found::add);
-        }
         controller.owned().forEach(selection -> checkStatuses(selection, kind -> seen.owned(kind), found));
         watched.forEach(objects -> checkStatuses(objects.selection(), kind -> seen.watched(kind), found));
-        return found;
+        return gaps.plus(own, found);
     }
 
     private void checkStatuses(Selection<?, ?> selection, Function<Kind<?, ?>, List<?>> observed, List<String> found) {
@@ -191,7 +190,7 @@ public final class Observer<S, T> {
                 .map(namespace -> "the operator cannot watch the namespace " + namespace
                         + ": install its Role there, or remove it from the operator's namespaces")
                 .toList();
-        return new Gaps(namespaces, unreadable);
+        return new Gaps(namespaces, Optional.empty(), unreadable);
     }
 
     /** Like {@link #observe}, for a reader that writes nothing and so does not need the resource as JSON. */

@@ -178,6 +178,13 @@ public final class PlanExecutor<S, T> {
             run.log().addStop(open.get());
             return false;
         }
+        Optional<String> unreadable = run.from().gaps().status();
+        if (unreadable.isPresent()) { // the cleanup may have missed what the status records
+            String why = "the finalizer stays, because " + unreadable.get() + ". Correct the status";
+            run.log().addStop(new StepLog.Open(FINALIZERS, StepState.WAITING, why));
+            run.pollIfStopped(); // a change of the status alone causes no reconcile
+            return false;
+        }
         boolean removed = writes(run, FINALIZERS, () -> {
             StepRefusedException.checkObserved(
                     "the finalizer stays", run.from().gaps().namespaces());

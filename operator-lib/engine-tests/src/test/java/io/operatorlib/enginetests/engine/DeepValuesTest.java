@@ -195,6 +195,7 @@ class DeepValuesTest {
                 .contains("the finalizer stays, because the status", "remove the finalizer example.com/cleanup");
 
         patch(APPS + "/a/status", "{\"status\":{\"details\":null}}");
+        sim.pass(Duration.ofMinutes(20)); // the retry of the refused status
         assertThat(cluster.get(APPS + "/a")).isEmpty();
     }
 

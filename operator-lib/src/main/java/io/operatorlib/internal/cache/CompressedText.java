@@ -1,5 +1,7 @@
 package io.operatorlib.internal.cache;
 
+import com.google.common.primitives.Ints;
+import io.operatorlib.internal.json.TreeSize;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
@@ -11,24 +13,28 @@ final class CompressedText {
     /** Compressing a shorter text saves less than decompressing it costs. Most custom resources are shorter. */
     private static final int SHORTEST_DEFLATED = 2_048;
 
+    /** The tree of a usual object, for each byte of its text. Only a text that is long enough to be compressed is measured. */
+    private static final int TREE_PER_BYTE = 10;
+
     private final byte[] bytes;
     private final int length;
-    private final boolean deflated;
+    private final int treeSize;
 
-    private CompressedText(byte[] bytes, int length, boolean deflated) {
+    private CompressedText(byte[] bytes, byte[] plain) {
         this.bytes = bytes;
-        this.length = length;
-        this.deflated = deflated;
+        this.length = plain.length;
+        this.treeSize =
+                length < SHORTEST_DEFLATED ? TREE_PER_BYTE * length : Ints.saturatedCast(TreeSize.estimate(plain));
     }
 
     static CompressedText of(String text) {
         byte[] plain = text.getBytes(StandardCharsets.UTF_8);
-        return plain.length < SHORTEST_DEFLATED ? new CompressedText(plain, plain.length, false) : deflated(plain);
+        return plain.length < SHORTEST_DEFLATED ? new CompressedText(plain, plain) : deflated(plain);
     }
 
     static CompressedText plain(String text) {
         byte[] plain = text.getBytes(StandardCharsets.UTF_8);
-        return new CompressedText(plain, plain.length, false);
+        return new CompressedText(plain, plain);
     }
 
     private static CompressedText deflated(byte[] plain) {
@@ -38,9 +44,9 @@ final class CompressedText {
             deflater.finish();
             byte[] room = new byte[plain.length];
             int length = deflater.deflate(room);
-            return deflater.finished()
-                    ? new CompressedText(Arrays.copyOf(room, length), plain.length, true)
-                    : new CompressedText(plain, plain.length, false);
+            return deflater.finished() && length < plain.length
+                    ? new CompressedText(Arrays.copyOf(room, length), plain)
+                    : new CompressedText(plain, plain);
         } finally {
             deflater.end();
         }
@@ -56,8 +62,13 @@ final class CompressedText {
         return length;
     }
 
+    /** An estimate of the memory that the parsed text takes, in bytes. */
+    int treeSize() {
+        return treeSize;
+    }
+
     String text() {
-        return new String(deflated ? inflated() : bytes, StandardCharsets.UTF_8);
+        return new String(bytes.length < length ? inflated() : bytes, StandardCharsets.UTF_8);
     }
 
     private byte[] inflated() {

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.LargeSpecs;
 import io.operatorlib.spi.ApiWatch;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ final class InitialEvents {
     boolean takes(ApiWatch.Next next) {
         if (next instanceof ApiWatch.Line line) {
             try {
-                event(Json.parse(line.json()));
+                event(LargeSpecs.parseEvent(line.json()));
             } catch (CodecException e) {
                 problem = "an event cannot be parsed: " + e.getMessage();
             }

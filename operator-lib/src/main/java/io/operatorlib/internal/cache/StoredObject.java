@@ -6,6 +6,7 @@ import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.LargeSpecs;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.function.Function;
@@ -141,7 +142,7 @@ public final class StoredObject {
 
     /** The stored content; if the projection failed, the parts of the object that can refer to others. */
     public JsonObject remains() {
-        return text.size() == 0 ? new JsonObject() : Json.parse(text.text());
+        return text.size() == 0 ? new JsonObject() : LargeSpecs.parseObject(text.text());
     }
 
     public ResourceKey key() {
@@ -228,6 +229,11 @@ public final class StoredObject {
         return text.length();
     }
 
+    /** An estimate of the memory that the result of {@link #json()} takes, in bytes. */
+    public int treeSize() {
+        return text.treeSize();
+    }
+
     /** The size of the stored text, in bytes. */
     public int size() {
         return text.size();
@@ -244,7 +250,7 @@ public final class StoredObject {
      * @throws CodecException if the projection failed on it
      */
     public JsonObject json() {
-        return Json.parse(text());
+        return LargeSpecs.parseObject(text());
     }
 
     /**

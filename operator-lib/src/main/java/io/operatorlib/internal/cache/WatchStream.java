@@ -3,6 +3,7 @@ package io.operatorlib.internal.cache;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.LargeSpecs;
 import io.operatorlib.spi.ApiWatch;
 
 /** Reads the events of one watch stream into the store. Used by one thread. */
@@ -47,7 +48,7 @@ final class WatchStream {
     private void event(String line) {
         JsonObject event;
         try {
-            event = Json.parse(line);
+            event = LargeSpecs.parseEvent(line);
         } catch (CodecException e) {
             fail(End.FAILED, "an event cannot be parsed: " + e.getMessage());
             return;

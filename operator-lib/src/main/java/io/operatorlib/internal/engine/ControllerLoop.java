@@ -20,6 +20,7 @@ import io.operatorlib.internal.engine.monitor.LoopMetrics;
 import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.monitor.Watchdog;
 import io.operatorlib.internal.engine.places.FreshKeys;
+import io.operatorlib.internal.engine.places.LargeCalls;
 import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.records.RecordTexts;
 import io.operatorlib.internal.formats.RememberedValues;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
@@ -313,7 +315,7 @@ final class ControllerLoop<S, T> {
         Duration polls = state.poller.awaitedAfterEdit(attempt.key());
         ReconcileResult result;
         try {
-            result = polls.isZero() ? markAndRun(attempt) : ReconcileResult.of(new End.Delayed(polls));
+            result = polls.isZero() ? runIfItFits(attempt) : ReconcileResult.of(new End.Delayed(polls));
         } finally {
             state.writeTurns.leave(attempt.key());
         }
@@ -325,6 +327,18 @@ final class ControllerLoop<S, T> {
 
     private void wakeSupervisor() {
         supervisor.wake();
+    }
+
+    private ReconcileResult runIfItFits(ReconcileAttempt attempt) throws InterruptedException {
+        long bytes = state.estimateMemory(attempt.key());
+        if (!context.largeReconciles.tryBegin(Map.entry(this, attempt.key()), bytes, scheduler.nanoTime())) {
+            return ReconcileResult.of(new End.Delayed(LargeCalls.RECHECK));
+        }
+        try {
+            return markAndRun(attempt);
+        } finally {
+            context.largeReconciles.end(bytes);
+        }
     }
 
     private ReconcileResult markAndRun(ReconcileAttempt attempt) throws InterruptedException {

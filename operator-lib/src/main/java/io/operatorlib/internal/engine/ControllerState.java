@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine;
 
 import io.operatorlib.Kind;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
@@ -21,6 +20,9 @@ import java.util.function.Consumer;
 
 /** What one controller remembers about its resources between two reconciles. */
 final class ControllerState<S, T> implements Workers.Calls {
+    /** The observed resource, the reply to its last write, and the reply that is being read. */
+    private static final int TREES_OF_RECONCILE = 3;
+
     final Observer<S, T> observer;
     final ExternalStatePoller<S, T> poller;
     final ManagedSystems<S, T> systems;
@@ -67,7 +69,8 @@ final class ControllerState<S, T> implements Workers.Calls {
                 new PollMonitor(
                         controller, context.meters, context.settings.has(kind, KindOptions.Flag.EXPECTS_FAILED_POLLS)),
                 Optional.of(context.settings.of(kind).backoff()).filter(any -> context.settings.requiresPolls(kind)),
-                context.placesOfPolls(controller));
+                context.placesOfPolls(controller),
+                context.largePolls);
         observer.followReads(poller::inputChanged);
         this.pendingWrites = new PendingWrites(context.caches);
         this.gauges = new ResourceGauges<>(controller.gauges(), context.meters);
@@ -75,8 +78,9 @@ final class ControllerState<S, T> implements Workers.Calls {
 
     @Override
     public long estimateMemory(ResourceKey key) {
-        return ExtraMemory.estimate(
-                observer.selected(key).map(StoredObject::length).orElse(0));
+        return observer.selected(key)
+                .map(resource -> observer.estimateMemory(resource, TREES_OF_RECONCILE))
+                .orElse(ExtraMemory.OF_THREAD);
     }
 
     @Override

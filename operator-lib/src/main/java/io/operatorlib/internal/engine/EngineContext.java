@@ -18,6 +18,7 @@ import io.operatorlib.internal.engine.events.EventRecorder;
 import io.operatorlib.internal.engine.monitor.MeteredKubeApi;
 import io.operatorlib.internal.engine.monitor.ThreadDeaths;
 import io.operatorlib.internal.engine.places.ExtraMemory;
+import io.operatorlib.internal.engine.places.LargeCalls;
 import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
 import io.operatorlib.internal.engine.shard.Claims;
@@ -58,6 +59,8 @@ final class EngineContext {
     final ReusedThreads applyThreads;
 
     final ExtraMemory extraMemory = new ExtraMemory();
+    final LargeCalls largeReconciles = new LargeCalls(Runtime.getRuntime().maxMemory());
+    final LargeCalls largePolls = new LargeCalls(Runtime.getRuntime().maxMemory());
 
     final MeterRegistry meters;
     final Tracing tracing;

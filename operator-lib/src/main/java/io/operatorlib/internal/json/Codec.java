@@ -144,8 +144,10 @@ public final class Codec {
      * @throws CodecException naming the field that does not fit
      */
     public <T> T decode(Class<T> type, String json) {
-        return ForeignClasses.findDeclared(type).isPresent() || Nesting.isTooDeep(json)
-                ? decode(type, Json.parse(json))
+        return ForeignClasses.findDeclared(type).isPresent()
+                        || Nesting.isTooDeep(json)
+                        || LargeSpecs.mayBeTooLarge(json)
+                ? decode(type, LargeSpecs.parseObject(json))
                 : readRequired(() -> gson.getAdapter(type).fromJson(json), "");
     }
 

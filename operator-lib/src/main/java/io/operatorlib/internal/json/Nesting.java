@@ -90,6 +90,13 @@ public final class Nesting {
 
     private static void check(@Nullable JsonElement value, String root, int allowed, @Nullable JsonElement skipped) {
         Deque<String> steps = findPath(value, allowed, skipped);
+        if (steps != null && steps.contains("." + LargeSpecs.MARKER_NAME)) {
+            String path = steps.stream()
+                    .takeWhile(step -> !step.equals("." + LargeSpecs.MARKER_NAME))
+                    .limit(NAMED_STEPS)
+                    .collect(Collectors.joining("", root, ""));
+            throw new CodecException(path.replaceFirst("^[.]", ""), LargeSpecs.PROBLEM);
+        }
         if (steps != null) {
             String path = root + steps.stream().limit(NAMED_STEPS).collect(Collectors.joining());
             throw new CodecException(

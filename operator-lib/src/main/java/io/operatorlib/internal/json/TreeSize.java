@@ -14,6 +14,9 @@ public final class TreeSize {
     /** A string with one character beyond Latin-1 takes two bytes for each. */
     private static final int CHARACTER = 2;
 
+    /** No character adds more to an estimate. */
+    static final int MOST_PER_CHARACTER = OBJECT + CHARACTER;
+
     private TreeSize() {}
 
     /** The bytes of the tree of a text in UTF-8. */

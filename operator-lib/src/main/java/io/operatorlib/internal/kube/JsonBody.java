@@ -3,40 +3,90 @@ package io.operatorlib.internal.kube;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.SpecialCharacters;
 import io.operatorlib.spi.ApiRequest;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the body of a request so that each text arrives unchanged.
  *
  * <p>The API server reads an apply with a YAML parser, which takes U+0085 for a line break, and refuses some other characters that JSON
  * allows. Their escapes mean the same in both formats. Other characters stay as they are, because YAML does not know JSON's escape
- * for a pair of surrogates.
+ * for a pair of surrogates. The parser also limits the length of a key.
  */
 public final class JsonBody {
     private static final int UNPROCESSABLE = 422;
+
+    /** YAML looks this many characters ahead for the colon after a key. The quotation marks and the escapes count. */
+    private static final int LONGEST_YAML_KEY = 1024;
+
+    /** The length of the longest escape of a character. */
+    private static final int LONGEST_ESCAPE = 6;
+
+    /** The characters of a long key that a message shows. */
+    private static final int NAMED_OF_KEY = 20;
 
     private JsonBody() {}
 
     /**
      * The request with this body.
      *
-     * @throws ApiException 422, as the server does for an invalid field, if a text has a lone surrogate
+     * @throws ApiException 422, as the server does for an invalid field, if a text has a lone surrogate, or an apply has a key that is too long
      */
     public static ApiRequest attach(ApiRequest request, String mediaType, JsonElement body) {
         String json = body.toString();
+        String longKey = mediaType.equals(KubeClient.APPLY) ? findLongKey(body) : null;
+        if (longKey != null) {
+            throw refuse(
+                    request,
+                    "the key " + longKey.replaceFirst("^[.]", "") + " is too long for an apply, which allows "
+                            + LONGEST_YAML_KEY + " characters with the quotation marks and escapes: shorten it");
+        }
         if (isPlain(json)) {
             return request.withBody(mediaType, json);
         }
         Optional<String> lone = findLoneSurrogate(body);
         if (lone.isPresent()) {
-            throw refuse(request, lone.get());
+            throw refuse(request, lone.get() + " " + SpecialCharacters.LONE_SURROGATE);
         }
         return request.withBody(mediaType, escape(json));
+    }
+
+    /** The path of the first key that YAML cannot read, with the beginning of that key; null if there is none. */
+    private static @Nullable String findLongKey(JsonElement value) {
+        if (value instanceof JsonObject object) {
+            for (var member : object.entrySet()) {
+                String key = member.getKey();
+                if (isTooLong(key)) {
+                    return "." + SpecialCharacters.escapeLoneSurrogates(escape(key.substring(0, NAMED_OF_KEY))) + "...";
+                }
+                String below = findLongKey(member.getValue());
+                if (below != null) {
+                    return "." + SpecialCharacters.escapeLoneSurrogates(key) + below;
+                }
+            }
+        } else if (value instanceof JsonArray list) {
+            for (int i = 0; i < list.size(); i++) {
+                String below = findLongKey(list.get(i));
+                if (below != null) {
+                    return "[" + i + "]" + below;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static boolean isTooLong(String key) {
+        if (key.length() <= (LONGEST_YAML_KEY - 2) / LONGEST_ESCAPE) {
+            return false;
+        }
+        String written = escape(new JsonPrimitive(key).toString());
+        return written.codePointCount(0, written.length()) > LONGEST_YAML_KEY;
     }
 
     private static boolean isPlain(String json) {
@@ -82,13 +132,12 @@ public final class JsonBody {
         return Optional.empty();
     }
 
-    private static ApiException refuse(ApiRequest request, String field) {
+    private static ApiException refuse(ApiRequest request, String reason) {
         var status = new JsonObject();
         status.addProperty("kind", "Status");
         status.addProperty("code", UNPROCESSABLE);
         status.addProperty("reason", "Invalid");
-        status.addProperty(
-                "message", "the request was not sent, because " + field + " " + SpecialCharacters.LONE_SURROGATE);
+        status.addProperty("message", "the request was not sent, because " + reason);
         return ApiException.of(request, UNPROCESSABLE, Map.of(), status.toString());
     }
 }

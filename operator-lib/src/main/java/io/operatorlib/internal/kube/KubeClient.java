@@ -8,6 +8,7 @@ import io.operatorlib.PodClient;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.LargeSpecs;
 import io.operatorlib.internal.json.Nesting;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
@@ -344,7 +345,7 @@ public final class KubeClient {
             if (!response.ok()) {
                 throw ApiException.of(request, response);
             }
-            return Json.parse(response.text());
+            return LargeSpecs.parseObject(response.text());
         }
     }
 

@@ -16,6 +16,7 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.json.LargeSpecs;
 import io.operatorlib.internal.json.Nesting;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -129,10 +130,10 @@ public final class ObjectCodec {
                 return codec.decode(selection.type(), text);
             } catch (CodecException e) {
                 // the message would name a column of the cached text, which changes with each version of the object
-                return decode(codec, selection, Json.parse(text));
+                return decode(codec, selection, LargeSpecs.parseObject(text));
             }
         }
-        return decode(codec, selection, Json.parse(text));
+        return decode(codec, selection, LargeSpecs.parseObject(text));
     }
 
     private static DynamicKubernetesObject decodeUntyped(JsonObject json) {

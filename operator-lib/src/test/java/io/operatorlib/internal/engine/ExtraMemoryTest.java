@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 class ExtraMemoryTest {
     private final ExtraMemory memory = new ExtraMemory();
 
-    private int fill(int bytesOfJson) {
+    private int fill(int bytes) {
         int calls = 0;
-        while (memory.reserve(ExtraMemory.estimate(bytesOfJson))) {
+        while (memory.reserve(ExtraMemory.OF_THREAD + bytes)) {
             calls++;
         }
         return calls;
@@ -18,16 +18,17 @@ class ExtraMemoryTest {
 
     @Test
     void hundredsOfSmallResourcesFitAndLeaveRoomForALargeFreshKey() {
-        assertThat(fill(2_000)).isBetween(300, 400);
-        assertThat(memory.reserveForFreshKey(ExtraMemory.estimate(1_000_000))).isTrue();
+        assertThat(fill(30_000)).isBetween(300, 400);
+        assertThat(memory.reserveForFreshKey(ExtraMemory.OF_THREAD + 15_000_000))
+                .isTrue();
     }
 
     @Test
     void fewLargeResourcesFitAndTheirRoomIsFreeAgainAfterwards() {
-        assertThat(fill(1_000_000)).isEqualTo(3);
+        assertThat(fill(15_000_000)).isEqualTo(3);
 
-        memory.release(ExtraMemory.estimate(1_000_000));
+        memory.release(ExtraMemory.OF_THREAD + 15_000_000);
 
-        assertThat(fill(1_000_000)).isEqualTo(1);
+        assertThat(fill(15_000_000)).isEqualTo(1);
     }
 }

@@ -9,6 +9,7 @@ import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.json.Json;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,29 @@ class JsonBodyTest {
                 .hasMessageContaining("because data.password has half of a character")
                 .hasMessageNotContaining("hunter2");
         assertThat(api.requests).isEmpty();
+    }
+
+    @Test
+    void anApplyWithAKeyThatYamlCannotReadIsRefusedWithItsPath() {
+        for (String key : List.of("k".repeat(1023), Character.toString(0x85).repeat(200))) {
+            JsonObject object = Json.with(new JsonObject(), "spec", entry(key, "text"));
+
+            assertThatThrownBy(() -> client.apply(CONFIG_MAPS, KEY, object, "test", true))
+                    .isInstanceOf(ApiException.class)
+                    .hasMessageContainingAll("because the key spec.", "... is too long for an apply");
+        }
+        assertThat(api.requests).isEmpty();
+    }
+
+    @Test
+    void theLongestKeyThatYamlReadsIsSent() {
+        String key = "k".repeat(1022);
+        api.reply(200, "{}");
+
+        client.apply(CONFIG_MAPS, KEY, entry(key, "text"), "test", true);
+
+        Map<String, String> asYaml = new Yaml().load(api.requests.get(0).body());
+        assertThat(asYaml).containsEntry(key, "text");
     }
 
     @Test

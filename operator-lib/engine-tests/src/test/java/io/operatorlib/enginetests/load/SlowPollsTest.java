@@ -8,6 +8,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalAction;
@@ -16,9 +17,11 @@ import io.operatorlib.enginetests.load.Crowd.Spec;
 import io.operatorlib.enginetests.load.Crowd.Status;
 import io.operatorlib.enginetests.load.Server.Health;
 import io.operatorlib.internal.engine.polls.ExternalStatePoller;
+import io.operatorlib.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -144,6 +147,23 @@ class SlowPollsTest {
         assertThat(crowd.countUnhealthySeconds(600)).isZero();
         assertThat(server.mostOpen).isEqualTo(40);
         assertThat(timeChangeOfOther()).isLessThanOrEqualTo(ofSeconds(11));
+    }
+
+    @Test
+    @ShortCase
+    void aLargeReferencedObjectCountsForEachWaitingPoll() {
+        crowd.cluster.create(Json.parse("""
+                {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "default", "name": "bundle"}, "data": {"ca.crt": "%s"}}
+                """.formatted("x".repeat(900_000))));
+        start(
+                40,
+                controller ->
+                        controller.serverPerResource().referencesLocal(V1ConfigMap.class, any -> Set.of("bundle")));
+
+        server.fallSick(Health.BLOCKS, ofSeconds(60));
+        crowd.pass(30);
+
+        assertThat(server.mostOpen).isBetween(ExternalStatePoller.PLACES + 1, 30);
     }
 
     @Test

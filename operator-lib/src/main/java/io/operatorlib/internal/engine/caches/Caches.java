@@ -323,6 +323,12 @@ public final class Caches {
             return requested == null ? Optional.of(cached) : requested.of(cached, selector::matches);
         }
 
+        /** Like {@link #withContent}, but empty where that would send a request. */
+        public Optional<StoredObject> withKnownContent(StoredObject cached) {
+            Contents requested = contents(cached.key());
+            return requested == null ? Optional.of(cached) : requested.known(cached);
+        }
+
         /** Null if the content of all objects is kept. */
         public @Nullable Contents contents(ResourceKey key) {
             List<Informer> covering = covering(key.namespace());

@@ -118,6 +118,11 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
         return found;
     }
 
+    @Override
+    public Set<ResourceKey> listKnown(ResourceKey resource) {
+        return index.targets(resource);
+    }
+
     private void warnIfInOtherNamespace(ResourceKey resource, ResourceKey object) {
         if (!resource.namespace().isEmpty()
                 && !object.namespace().isEmpty()

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.observe;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Kind;
+import io.operatorlib.ModelKind;
 import io.operatorlib.Resource;
 import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Projection;
@@ -22,6 +23,14 @@ import java.util.function.Supplier;
  * reconciler that changes one affects no other.
  */
 record ObjectReader(Codec codec) {
+    /** A Java class keeps neither the names of its fields nor the managed fields, so it is much smaller than a tree. */
+    private static final int TYPED_PER_BYTE = 3;
+
+    /** The bytes that {@link #object} returns. A custom or untyped object may have free-form fields, which stay trees. */
+    static long estimateMemory(Selection<?, ?> selection, StoredObject stored) {
+        boolean typed = selection.kind().map(ModelKind.class::isInstance).orElse(true);
+        return typed ? (long) TYPED_PER_BYTE * stored.length() : stored.treeSize();
+    }
 
     /**
      * Decodes a resource.

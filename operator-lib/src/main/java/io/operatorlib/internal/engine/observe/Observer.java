@@ -24,6 +24,7 @@ import io.operatorlib.internal.declarations.Lookup;
 import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -197,6 +198,32 @@ public final class Observer<S, T> {
     public Observed<S, T> read(StoredObject resource, Outcome lastOutcome, ExternalStates states) {
         return buildObservation(resource, resource::json, lastOutcome, states, Observer::decodeAll)
                 .build();
+    }
+
+    /**
+     * Estimates the memory of a call that observes a resource, with its thread, its children and the watched objects.
+     *
+     * @param trees how many trees of the resource the call holds at a time
+     */
+    public long estimateMemory(StoredObject resource, int trees) {
+        long bytes = ExtraMemory.OF_THREAD + (long) trees * resource.treeSize();
+        for (Selection<?, ?> selection : controller.owned()) {
+            Caches.KindCache cache = caches.of(WatchSelector.of(selection));
+            for (StoredObject child : cache.ownedBy(resource.key(), resource.uid())) {
+                bytes += ObjectReader.estimateMemory(
+                        selection, cache.withKnownContent(child).orElse(child));
+            }
+        }
+        for (RelatedObjects<S, T, ?, ?> objects : watched) {
+            Caches.KindCache cache = caches.of(WatchSelector.of(objects.selection()));
+            for (ResourceKey key : objects.listKnown(resource.key())) {
+                bytes += cache.get(key)
+                        .flatMap(cache::withKnownContent)
+                        .map(object -> ObjectReader.estimateMemory(objects.selection(), object))
+                        .orElse(0L);
+            }
+        }
+        return bytes;
     }
 
     /** The resource, if it exists and its namespace is selected. */

@@ -163,6 +163,14 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         return found.stream().map(item -> item.key).toList();
     }
 
+    /** The candidates that a resource had at its last test. */
+    synchronized List<ResourceKey> listLastCandidates(ResourceKey resource) {
+        Entry entry = resources.get(resource);
+        return entry == null
+                ? List.of()
+                : entry.candidates.stream().map(item -> item.key).toList();
+    }
+
     /** Has a resource tested again, because the content of a candidate has shown that it does not concern the resource. */
     synchronized void doubt(ResourceKey resource) {
         Entry entry = resources.get(resource);

@@ -7,6 +7,7 @@ import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Interest;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -23,6 +24,9 @@ public sealed interface RelatedObjects<S, T, C extends KubernetesObject, V> perm
      * @throws UndecodableException if one of them cannot be read, or a function of the controller throws
      */
     List<V> of(Resource<S, T> resource, StoredObject stored);
+
+    /** The objects that are known to concern a resource. Unlike {@link #of}, it decodes nothing and sends no request. */
+    Collection<ResourceKey> listKnown(ResourceKey resource);
 
     /** Handles a change of an object, and returns the resources that it concerned before or concerns now. */
     Set<ResourceKey> changed(Change change);

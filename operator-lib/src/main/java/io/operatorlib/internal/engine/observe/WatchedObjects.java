@@ -139,6 +139,11 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
         return found;
     }
 
+    @Override
+    public List<ResourceKey> listKnown(ResourceKey resource) {
+        return answers == null ? mappings.sources(resource) : answers.listLastCandidates(resource);
+    }
+
     private static void listIfManyLackContent(Caches.KindCache cache, List<ResourceKey> keys) {
         if (keys.size() <= MOST_REQUESTS) {
             return;

@@ -11,15 +11,7 @@ public final class ExtraMemory {
     /** What a call holds on the heap whatever its resource, mostly the buffers of its TLS connection. Its thread takes as much again outside the heap. */
     public static final long OF_THREAD = 128L << 10;
 
-    /** A waiting reconcile holds its resource as text, as a tree and as the author's classes. Free-form JSON was measured with this factor. */
-    private static final int PER_BYTE_OF_JSON = 15;
-
     private long used;
-
-    /** What a call holds for a resource whose JSON has so many bytes. */
-    public static long estimate(int bytesOfJson) {
-        return OF_THREAD + (long) PER_BYTE_OF_JSON * bytesOfJson;
-    }
 
     /** Counts the memory of a fresh key's reconcile, and returns false if there is no room for it. */
     public boolean reserveForFreshKey(long bytes) {

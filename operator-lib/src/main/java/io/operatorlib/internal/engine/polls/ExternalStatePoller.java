@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
+import io.operatorlib.internal.engine.places.LargeCalls;
 import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.plan.ActionListener;
@@ -60,6 +61,9 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
      */
     private static final Duration AWAITED_AFTER_EDIT = Duration.ofSeconds(1);
 
+    /** The parsed resource, and the decoded one. */
+    private static final int TREES_OF_POLL = 2;
+
     private static final Duration IDLE_WAIT = Duration.ofHours(1);
 
     private final Map<Class<?>, DeclaredPoll<S, T>> polls = new LinkedHashMap<>();
@@ -75,6 +79,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private final Consumer<ResourceKey> changed;
     private final Consumer<ResourceKey> sameAfterAction;
     private final PollMonitor monitor;
+    private final LargeCalls largePolls;
     private final ExternalStateTable table;
     private final RepeatedActions repeatedActions = new RepeatedActions();
 
@@ -93,7 +98,9 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             Consumer<ResourceKey> sameAfterAction,
             PollMonitor monitor,
             Optional<Backoff> retries,
-            PlaceRules places) {
+            PlaceRules places,
+            LargeCalls largePolls) {
+        this.largePolls = largePolls;
         this.monitor = monitor;
         this.table = new ExternalStateTable(retries, places, this::report);
 
@@ -417,7 +424,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                 table.resume(slot, scheduler.nanoTime()); // they have ended in between
             }
         } else {
-            poll(poll, resource.get());
+            pollIfItFits(poll, resource.get());
         }
         turns.end(poll);
         gate.open();
@@ -431,15 +438,30 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                                 && shown(resource, type).isPending());
     }
 
+    private void pollIfItFits(Poll poll, StoredObject resource) {
+        long bytes = observer.estimateMemory(resource, TREES_OF_POLL);
+        if (!largePolls.tryBegin(Map.entry(this, poll.slot), bytes, scheduler.nanoTime())) {
+            table.postpone(poll, scheduler.nanoTime() + LargeCalls.RECHECK.toNanos());
+            return;
+        }
+        poll.memory = bytes;
+        try {
+            poll(poll, resource);
+        } finally {
+            largePolls.end(bytes);
+        }
+    }
+
     private void poll(Poll poll, StoredObject resource) {
         Slot slot = poll.slot;
         var declared = declarationOf(poll);
         poll.spec = resource.specFingerprint();
-        poll.bytesOfJson = resource.length();
         @Nullable Observed<S, T> seen = null;
         Polled state;
         try {
             seen = observer.read(resource, outcomes.of(slot.key()), this::shown);
+            poll.memory =
+                    observer.estimateMemory(resource, TREES_OF_POLL); // the observation may have found more objects
             Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
             Optional<Polled> result =
                     kind.isPresent() ? list(poll, kind.get(), seen) : Optional.of(observer.poll(declared, seen));

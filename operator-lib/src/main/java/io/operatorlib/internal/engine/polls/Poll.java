@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.polls;
 
 import io.operatorlib.internal.engine.observe.Polled;
+import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.spi.Scheduler;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +38,8 @@ final class Poll {
     /** The fingerprint of the spec that the poll has seen. */
     volatile @Nullable Long spec;
 
-    /** The length of the resource that the poll has seen. */
-    volatile int bytesOfJson;
+    /** The bytes that the poll holds with its observation. */
+    volatile long memory = ExtraMemory.OF_THREAD;
 
     /** What is shown in place of a failure. */
     volatile @Nullable Polled substitute;

@@ -99,7 +99,7 @@ final class PollPlaces {
 
     /** Takes the place from a poll, unless the limit is a hard one, or there is no memory for it. */
     void displace(Poll poll) {
-        long bytes = ExtraMemory.estimate(poll.bytesOfJson);
+        long bytes = poll.memory;
         if (placed.contains(poll)
                 && rules.extras().isPresent()
                 && rules.extras().get().reserve(bytes)) {

@@ -126,6 +126,34 @@ class SlowPollsTest {
 
     @Test
     @ShortCase
+    void aDeletionThatNeedsAnActionAndAPollPassesTheCrowd() {
+        crowd.start(scheduler -> Crowd.controller()
+                .polls(Check.class, ofSeconds(10), seen -> {
+                    if (!seen.spec().server().isEmpty()) {
+                        server.call(scheduler);
+                    }
+                    return new Check(otherWorks);
+                })
+                .handles(Repair.class, (action, seen, context) -> otherWorks = false)
+                .cleanup("example.com/server", seen -> {
+                    Optional<Boolean> works =
+                            seen.externalState(Check.class).known().map(Check::works);
+                    Plan<Status> plan = Plan.withoutStatus();
+                    return (works.orElse(false) ? plan.run(new Repair()) : plan)
+                            .waitUntil(!works.orElse(true), "it has stopped");
+                })
+                .reconcile(Crowd::planSettings));
+        crowd.populate(60);
+        server.fallSick(Health.HANGS, Duration.ZERO);
+        crowd.pass(15);
+
+        crowd.cluster.delete(APP, OTHER);
+
+        assertThat(crowd.time(() -> !crowd.exists(OTHER))).isLessThanOrEqualTo(ofSeconds(2));
+    }
+
+    @Test
+    @ShortCase
     void oneQuickFailureIsRetriedAheadOfTheRetriesThatBlock() {
         start(10, controller -> controller);
         server.fallSick(Health.BLOCKS, ofSeconds(130));

@@ -159,6 +159,9 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             return;
         }
         long now = scheduler.nanoTime();
+        if (after.deleting() && !before.deleting()) {
+            allSlots(after.key()).forEach(slot -> table.deleted(slot, now));
+        }
         if (before.specFingerprint() != after.specFingerprint()) {
             allSlots(after.key()).forEach(slot -> table.edited(slot, now));
         } else if (!labelsAndAnnotations(before).equals(labelsAndAnnotations(after))) {

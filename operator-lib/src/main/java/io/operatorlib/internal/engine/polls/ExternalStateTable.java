@@ -111,7 +111,7 @@ final class ExternalStateTable {
         private @Nullable Long refreshBy; // the latest time for the next poll
         private boolean refreshReports; // that poll causes a reconcile whatever it finds
         private @Nullable Long editedAt; // of the first edit that no poll has seen
-        private long lastEdit; // or the beginning of the polls
+        private long lastEdit; // or the beginning of the polls, or of the deletion
         private boolean postponed;
         private int changedInputs; // in quick succession
         private long inputChangedAt;
@@ -274,6 +274,14 @@ final class ExternalStateTable {
             noteEdit(slot);
         }
         refresh(slot, now);
+    }
+
+    /** Notes that the deletion of a resource has begun. The polls after the actions of its cleanup count as those of an edit. */
+    synchronized void deleted(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry != null) {
+            entry.lastEdit = now;
+        }
     }
 
     /** The time of the first edit for which a slot has not been polled; empty if there is none. */

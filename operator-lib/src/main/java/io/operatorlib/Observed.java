@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,9 @@ public final class Observed<S, T> {
     private final long nonce;
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
+
+    /** The unknown states that were read. The engine prunes nothing, and ends no cleanup, by a plan that depends on one of them. */
+    private final Set<Class<?>> unknownReads = ConcurrentHashMap.newKeySet();
 
     private Observed(Builder<S, T> builder) {
         this.kind = builder.kind;
@@ -305,6 +309,9 @@ public final class Observed<S, T> {
     /**
      * The state of an external system, as it was last polled for this spec.
      *
+     * <p>If you read a state that is unknown, your plan {@linkplain Plan#prune prunes} nothing, and a {@linkplain Controller#cleanup cleanup} keeps
+     * its finalizer, until the poll has an answer.
+     *
      * @param type the class with which the controller {@linkplain Controller#polls polls} it
      * @throws IllegalArgumentException if the controller does not poll it
      */
@@ -318,7 +325,17 @@ public final class Observed<S, T> {
             throw new IllegalArgumentException(
                     "the controller of " + kind + " does not poll " + type.getSimpleName() + ": add .polls(...)");
         }
+        if (state instanceof ExternalState.Unknown) {
+            unknownReads.add(type);
+        }
         return (ExternalState<E>) state;
+    }
+
+    /** The unknown states that were read since the last call. */
+    Set<Class<?>> takeUnknownReads() {
+        Set<Class<?>> read = Set.copyOf(unknownReads);
+        unknownReads.clear();
+        return read;
     }
 
     /**

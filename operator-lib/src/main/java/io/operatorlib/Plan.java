@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *       generate objects, because the pods may need those objects. The plan stops before the next step that cannot be
  *       taken back, such as {@code run}, {@code patch}, {@code delete}, {@code prune} or {@code remember}.
  *   <li>Put optional steps into {@link #independently(UnaryOperator)}. If such a step fails or waits, the rest of the
- *       plan still runs, except {@link #prune()}.
+ *       plan still runs, up to a {@link #prune()} or a {@link #remember}.
+ *   <li>A true {@linkplain #condition condition} or a Normal {@linkplain #event Event} after a step is not reported if that step fails.
  * </ul>
  *
  * <p>Two plans are equal if they have equal steps and reports.
@@ -207,7 +208,7 @@ public final class Plan<T> {
     }
 
     /**
-     * Stores a value in an annotation of the resource, once the steps before have succeeded. Every later observation has it in
+     * Stores a value in an annotation of the resource, once the steps before have succeeded, also the independent parts of its sequence. Every later observation has it in
      * {@link Observed#remembered}, also after a crash, a {@code kubectl replace} or a restore. It stays until
      * a plan changes or {@linkplain #forget forgets} it.
      *
@@ -232,7 +233,8 @@ public final class Plan<T> {
 
     /**
      * Deletes the owned objects that the controller has applied before, and that no step of this plan names. The step waits until all
-     * steps before it are done, also those of independent parts, and until nothing is {@linkplain Observed#unknown unknown}.
+     * steps before it are done, also those of independent parts, and until nothing is {@linkplain Observed#unknown unknown}. It also waits for the
+     * answer of each poll whose state your reconciler has read, because the plan may lack the objects that you build from that answer.
      *
      * <p>Volume claims, volumes, namespaces and custom resources stay: they may hold data, so only
      * {@link #prune(Class)} and {@link #prune(ObjectKind)} delete them.
@@ -397,7 +399,8 @@ public final class Plan<T> {
 
     /**
      * Adds a part that does not hold back the later steps if it fails or waits. A failure is still reported and retried. Only a later
-     * {@link #prune()} and the end of a {@linkplain Controller#cleanup cleanup} wait for the part.
+     * {@link #prune()} and the end of a {@linkplain Controller#cleanup cleanup} wait for the part, and so do the values, conditions and Events
+     * that follow it outside other independent parts.
      *
      * <pre>{@code
      * return Plan.of(status).independently(part -> part.apply(dashboard)).apply(server);
@@ -432,18 +435,29 @@ public final class Plan<T> {
     /**
      * Reports a condition in the status; replaces an earlier one of the same type.
      *
+     * <p>A true condition tells that the steps before it have worked. If one of them has failed, or was left out because of a failure, the
+     * stored condition stays as it is, with its generation. A step that only waits does not hold the condition back. So put a condition such as
+     * {@code Degraded=True}, which tells what you have observed, before the steps. {@code Ready=True} becomes {@code Unknown} instead, wherever it stands.
+     *
      * @throws IllegalArgumentException if the API server would refuse it, for example because its reason is a sentence
      */
     public Plan<T> condition(Condition condition) {
         condition.checked();
         var others = new ArrayList<>(conditions);
         others.removeIf(other -> other.type().equals(condition.type()));
-        return new Plan<>(status, steps, plus(others, condition), notes, requeueAfter);
+        boolean claims =
+                condition.status() == Condition.Status.TRUE && !condition.type().equals(Condition.READY);
+        return new Plan<>(
+                status,
+                claims ? plus(steps, new Step.Report(condition)) : steps,
+                plus(others, condition),
+                notes,
+                requeueAfter);
     }
 
     /**
-     * Emits a Kubernetes Event of type {@code Normal} about the resource. Later plans with the same reason and message
-     * do not emit a second one.
+     * Emits a Kubernetes Event of type {@code Normal} about the resource, if all steps before it are done. So put an Event that announces
+     * work, such as {@code Upgrading}, before the steps of that work. Later plans with the same reason and message do not emit a second one.
      *
      * @param reason one word in CamelCase
      * @param message for people
@@ -464,7 +478,12 @@ public final class Plan<T> {
     }
 
     private Plan<T> event(Note event) {
-        return new Plan<>(status, steps, conditions, plus(notes, event), requeueAfter);
+        return new Plan<>(
+                status,
+                event.warning() ? steps : plus(steps, new Step.Report(event)),
+                conditions,
+                plus(notes, event),
+                requeueAfter);
     }
 
     /** The new status; null if the stored fields stay unchanged. Fields and conditions that others have written stay in either case. */
@@ -497,7 +516,7 @@ public final class Plan<T> {
 
     /** Tells whether the plan has a step. A status, conditions and Events are no steps. */
     public boolean hasSteps() {
-        return !steps.isEmpty();
+        return !removeReports(steps).isEmpty();
     }
 
     /** The objects of a class that the plan applies, also in its independent parts and its rollouts. */
@@ -521,7 +540,22 @@ public final class Plan<T> {
 
     /** The same steps and timer, without the status, the conditions and the Events. */
     public <U> Plan<U> withoutReports() {
-        return new Plan<>(null, steps, List.of(), List.of(), requeueAfter);
+        return new Plan<>(null, removeReports(steps), List.of(), List.of(), requeueAfter);
+    }
+
+    private static List<Step> removeReports(List<Step> sequence) {
+        var kept = new ArrayList<Step>();
+        for (Step step : sequence) {
+            if (step instanceof Step.Independent) {
+                List<Step> parts = removeReports(step.parts());
+                if (!parts.isEmpty()) {
+                    kept.add(new Step.Independent(parts));
+                }
+            } else if (!(step instanceof Step.Report)) {
+                kept.add(step);
+            }
+        }
+        return kept;
     }
 
     List<Step> steps() {

@@ -7,6 +7,7 @@ import io.operatorlib.internal.steps.Step;
 import io.operatorlib.internal.steps.StepFailure;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,11 @@ public final class ValueInternals {
     /** A plan with the same conditions, Events and timer, but with another status and other steps. */
     public static <T> Plan<T> replace(Plan<T> plan, @Nullable T status, List<Step> steps) {
         return plan.replace(status, steps);
+    }
+
+    /** The unknown external states that were read from an observation since the last call. */
+    public static Set<Class<?>> takeUnknownReads(Observed<?, ?> seen) {
+        return seen.takeUnknownReads();
     }
 
     /**

@@ -35,6 +35,9 @@ public sealed interface Planned {
     }
 
     private static Stream<Planned> flatten(Step step) {
+        if (step instanceof Step.Report) {
+            return Stream.empty();
+        }
         return step instanceof Step.Independent || step instanceof Step.Together
                 ? step.parts().stream().flatMap(Planned::flatten)
                 : Stream.of(convert(step));

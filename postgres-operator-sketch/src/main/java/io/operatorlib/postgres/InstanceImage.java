@@ -26,7 +26,7 @@ final class InstanceImage {
     static <T> Plan<T> rememberDefault(Observed<ClusterSpec, ?> seen, Plan<T> plan) {
         return findDefaultOfPods(seen)
                 .filter(image -> PodTemplate.of(seen.spec()).image() == null && !image.equals(readDefault(seen)))
-                .map(image -> plan.remember(REMEMBERED, image))
+                .map(image -> plan.independently(part -> part.remember(REMEMBERED, image)))
                 .orElse(plan);
     }
 

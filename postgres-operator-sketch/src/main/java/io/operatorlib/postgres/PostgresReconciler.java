@@ -59,7 +59,8 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
             return plan;
         }
         plan = ClusterResources.applyIndependently(seen, labelPods(seen, cluster, plan), tokens);
-        return InstanceImage.rememberDefault(seen, move(seen, cluster, plan, decision));
+        // the move and its Event do not depend on the parts before it
+        return InstanceImage.rememberDefault(seen, plan.independently(part -> move(seen, cluster, part, decision)));
         // endregion
     }
 

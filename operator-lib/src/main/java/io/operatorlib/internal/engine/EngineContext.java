@@ -75,6 +75,7 @@ final class EngineContext {
     final SelectedNamespaces namespaces;
     final CacheReadiness readiness;
     final EngineSettings settings;
+    final List<Declarations<?, ?>> controllers;
     final FieldManagers managers;
     final EventRecorder events;
     final CrdRegistration ownCrds;
@@ -116,6 +117,7 @@ final class EngineContext {
         this.namespaces = new SelectedNamespaces(caches, settings.namespaceLabels());
         this.readiness = new CacheReadiness(caches, settings.skipsForbidden() ? settings.namespaces() : List.of());
         this.settings = settings;
+        this.controllers = List.copyOf(controllers);
         this.events = new EventRecorder(client, operator);
         var adoptions = controllers.stream()
                 .map(controller -> settings.of(controller.kind()).adoption())

@@ -7,6 +7,7 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.ImperativeReconciler;
@@ -28,12 +29,14 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.engine.plan.ActionListener;
 import io.operatorlib.internal.engine.plan.PlanExecutor;
+import io.operatorlib.internal.engine.plan.UndeclaredFinalizers;
 import io.operatorlib.internal.engine.records.Memory;
 import io.operatorlib.internal.engine.status.StatusForm;
 import io.operatorlib.internal.engine.status.StatusWriter;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadInspector;
 import io.operatorlib.internal.steps.StepName;
@@ -45,6 +48,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +90,12 @@ final class KeyReconciler<S, T> {
     private final VerifiedApplies verified;
     private final PreservedValues preserved;
     private final HeldSecrets<S, T> heldSecrets;
+    private final UndeclaredFinalizers undeclared;
+    private final MissingAnswers polls;
+
+    /** The polls whose answers {@code Reconciled} needs. */
     private final MissingAnswers answers;
+
     private final boolean skipsUnreadChanges;
 
     KeyReconciler(Declarations<S, T> controller, EngineContext context, ControllerState<S, T> state) {
@@ -111,7 +120,9 @@ final class KeyReconciler<S, T> {
                 state.repeatedWrites,
                 context.managers,
                 context.applier(controller));
-        this.answers = context.settings.requiresPolls(kind) ? MissingAnswers.of(controller) : MissingAnswers.IGNORED;
+        this.polls = MissingAnswers.of(controller);
+        this.answers = context.settings.requiresPolls(kind) ? polls : MissingAnswers.IGNORED;
+        this.undeclared = new UndeclaredFinalizers(KindRef.of(kind), context.controllers, writer);
         this.heldSecrets = new HeldSecrets<>(controller, context.caches, context.codec, writer, scheduler);
         this.preserved = new PreservedValues(writer, context.installed);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
@@ -168,8 +179,9 @@ final class KeyReconciler<S, T> {
             guardObservation(attempt);
             Snapshot<S, T> from = observe(attempt);
             guardPlan(attempt, from);
-            Plan<T> plan = callForPlan(attempt, from, chooseFunction(attempt, from));
-            PlanExecutor.Executed executed = executor.execute(attempt, from, plan);
+            Planned<T> planned = callForPlan(attempt, from, chooseFunction(attempt, from));
+            Plan<T> plan = planned.plan();
+            PlanExecutor.Executed executed = executor.execute(attempt, from, plan, planned.missingAnswer());
             verified.endPlan(from.key());
             if (executed.result().end() instanceof End.Stale) {
                 return executed.result();
@@ -350,6 +362,7 @@ final class KeyReconciler<S, T> {
             throw new EndedEarly(withoutPlan(attempt, Failure.of(PlanExecutor.MEMORY, e)));
         }
         if (function.isEmpty()) {
+            guardDeletion(attempt, from);
             state.outcomes.done(from.key());
             throw new EndedEarly(new ReconcileResult(
                     new End.Done(Optional.empty()), Optional.of(from.meta()), List.of(), List.of()));
@@ -357,14 +370,36 @@ final class KeyReconciler<S, T> {
         return function.get();
     }
 
-    /** Calls the author's function, and returns its plan in the form that the executor carries out. */
-    private Plan<T> callForPlan(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
+    /** Ends the reconcile of a deleted resource that waits for a finalizer which nothing will remove. */
+    private void guardDeletion(ReconcileAttempt attempt, Snapshot<S, T> from) throws EndedEarly {
+        Optional<Failure> stuck;
+        try {
+            stuck = undeclared.find(from.meta());
+        } catch (ApiException | KubeApi.NoReplyException e) {
+            throw new EndedEarly(readFailed(attempt, e));
+        }
+        if (stuck.isPresent()) {
+            throw new EndedEarly(withoutPlan(attempt, stuck.get()));
+        }
+    }
+
+    /**
+     * A plan as the executor carries it out.
+     *
+     * @param missingAnswer a poll whose state the author's function has read, although it was unknown
+     */
+    private record Planned<T>(Plan<T> plan, Optional<Failure> missingAnswer) {}
+
+    /** Calls the author's function. */
+    private Planned<T> callForPlan(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
             throws EndedEarly {
         attempt.begin(StepName.PLAN);
         @Nullable Plan<T> plan;
-
+        Set<Class<?>> unknownReads = Set.of();
         try {
+            var unused = ValueInternals.takeUnknownReads(from.seen()); // the engine's own
             plan = function.reconcile(from.seen());
+            unknownReads = ValueInternals.takeUnknownReads(from.seen());
             if (plan != null && !executor.skipsCleanup(function)) {
                 plan = state.systems.expand(plan, from);
             }
@@ -386,7 +421,9 @@ final class KeyReconciler<S, T> {
                     Failure.of(
                             StepName.PLAN, Outcome.Cause.RECONCILER_FAILED, "NoPlan", "the reconciler returned null")));
         }
-        return workloads.report(from.key(), plan);
+        return new Planned<>(
+                workloads.report(from.key(), plan),
+                polls.findAmong(unknownReads, from.seen(), !context.settings.requiresPolls(kind)));
     }
 
     /** After a reconcile that had nothing to do, a change that the reconciler has not read needs no further one. */
@@ -407,23 +444,29 @@ final class KeyReconciler<S, T> {
         Instant now = scheduler.now();
         // a plan that waits is reported like one that has failed, but the awaited change takes the place of a retry
         Optional<Failure> poll = answers.findFailed(from.seen());
+        // the state of the poll is reported in place of a pruning that waits for it, so a restart changes no verdict
+        boolean pollTells = ended.awaitsAnswer()
+                && (poll.isPresent() || answers.findPending(from.seen()).isPresent());
+        Optional<Failure> waiting = pollTells ? Optional.empty() : ended.waiting();
         Optional<Failure> unfinished = executed.end() instanceof End.Failed failed
                 ? Optional.of(Failure.first(Stream.concat(Stream.of(failed.failure()), poll.stream())
                         .toList()))
-                : ended.waiting().or(() -> poll);
+                : waiting.or(() -> poll);
         Outcome outcome = unfinished.isPresent()
                 ? state.outcomes.failed(from.key(), unfinished.get(), now)
                 : state.outcomes.done(from.key());
-        var written =
-                ended.gone() ? StatusWriter.Written.of(executed) : status.write(attempt, from, plan, outcome, executed);
+        var written = ended.gone()
+                ? StatusWriter.Written.of(executed)
+                : status.write(attempt, from, plan, ended.withheld(), outcome, executed);
         if (attempt.mayWrite()) {
             var events = new ArrayList<>(plan.events());
+            events.removeAll(ended.withheld());
             events.addAll(attempt.warnings());
             state.gauges.warning(from.key()).ifPresent(events::add);
             written.refused().ifPresent(why -> events.add(new Plan.Note(true, "StatusRefused", why.message())));
             if (written.hidden() && outcome instanceof Outcome.Failed failed) {
                 events.addAll(
-                        ended.waiting().isEmpty()
+                        waiting.isEmpty()
                                 ? warning(failed)
                                 : List.of(new Plan.Note(
                                         false, failed.reason(), failed.step() + ": " + failed.message())));

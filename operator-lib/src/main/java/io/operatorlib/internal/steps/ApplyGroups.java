@@ -36,11 +36,16 @@ public final class ApplyGroups {
 
     private ApplyGroups() {}
 
-    /** Sorts each run of applies by what depends on what, and joins its groups. All other steps keep their places. */
+    /** Sorts each run of applies by what depends on what, and joins its groups. The reports among them follow the run, and all other steps keep their places. */
     public static List<Step> arrange(List<Step> steps) {
         var arranged = new ArrayList<Step>();
         var run = new EnumMap<Rank, List<Step>>(Rank.class);
+        var reports = new ArrayList<Step>();
         for (Step step : steps) {
+            if (step instanceof Step.Report && !run.isEmpty()) {
+                reports.add(step);
+                continue;
+            }
             for (Step member : step instanceof Step.Together ? step.parts() : List.of(step)) {
                 KubernetesObject object = findMovable(member);
                 if (object != null) {
@@ -50,12 +55,15 @@ public final class ApplyGroups {
             if (findMovable(step) == null) {
                 run.values().forEach(peers -> addPeers(peers, arranged));
                 run.clear();
+                arranged.addAll(reports);
+                reports.clear();
                 if (!(step instanceof Step.Together)) {
                     arranged.add(step);
                 }
             }
         }
         run.values().forEach(peers -> addPeers(peers, arranged));
+        arranged.addAll(reports);
         return arranged;
     }
 

@@ -21,7 +21,7 @@ public final class PlanTree {
         return sequence;
     }
 
-    /** The steps that have no parts and are no mere wait, at any depth and in order, whether or not the plan gets that far. */
+    /** The steps that have no parts and are no mere wait or report, at any depth and in order, whether or not the plan gets that far. */
     public List<Step> singles() {
         return singles;
     }
@@ -60,6 +60,7 @@ public final class PlanTree {
             } else if (step.parts().isEmpty()
                     && !(step instanceof Step.Compound
                             || step instanceof Step.Independent
+                            || step instanceof Step.Report
                             || step instanceof Step.Wait)) {
                 singles.add(step);
             }

@@ -257,6 +257,18 @@ public sealed interface Step {
         }
     }
 
+    /**
+     * Does nothing, but marks the place of a report that tells of success, because it counts only if the steps before it allow that.
+     *
+     * @param claim a true condition other than {@code Ready}, or a Normal Event
+     */
+    record Report(Object claim) implements Step {
+        @Override
+        public StepName name(Kinds kinds) {
+            return StepName.of("Report");
+        }
+    }
+
     /** A step whose parts the library has planned from the observation. They run as one, and have no order among the author's steps. */
     sealed interface Compound extends Step {
         Facts facts();

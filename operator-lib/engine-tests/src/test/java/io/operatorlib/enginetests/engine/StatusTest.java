@@ -13,6 +13,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.internal.json.Json;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -78,13 +79,10 @@ class StatusTest {
                         path,
                         "{'apiVersion':'demo.operatorlib.io/v1','kind':'Late','metadata':{'name':'a'},'spec':{}}");
                 world.sim.pass(Duration.ofSeconds(5));
-                var reconciled = world.find(path + "/a")
-                        .orElseThrow()
-                        .getAsJsonObject("status")
-                        .getAsJsonArray("conditions")
-                        .get(0)
-                        .getAsJsonObject();
-                assertThat(reconciled.get("type").getAsString()).isEqualTo("Reconciled");
+                var reconciled = Json.objects(world.find(path + "/a").orElseThrow(), "status", "conditions").stream()
+                        .filter(condition -> Json.text(condition, "type").equals("Reconciled"))
+                        .findFirst()
+                        .orElseThrow();
                 assertThat(reconciled.get("status").getAsString()).isEqualTo("False");
                 assertThat(reconciled.get("message").getAsString()).startsWith("Status: ");
                 assertThat(world.items("/apis/events.k8s.io/v1/namespaces/default/events"))
@@ -274,7 +272,8 @@ class StatusTest {
             for (int i = 0; i < 1_000; i++) {
                 world.greet("hello-" + i, "a");
             }
-            world.sim.eventually(Duration.ofSeconds(2), "all are tried again", () -> again.size() == 1_000);
+            // each has two status writes of 5 ms, on four workers; a shared rate limit would take minutes
+            world.sim.eventually(Duration.ofSeconds(3), "all are tried again", () -> again.size() == 1_000);
         }
     }
 }

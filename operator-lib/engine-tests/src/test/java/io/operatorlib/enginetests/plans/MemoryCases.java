@@ -50,7 +50,7 @@ interface MemoryCases {
                             + seen.remembered("done").orElse("")));
                     return seen.remembered("done").equals(Optional.of(text(seen)))
                             ? plan
-                            : around.apply(plan.run(new Backup())).remember("done", text(seen));
+                            : around.apply(plan.run(new Backup()).remember("done", text(seen)));
                 });
     }
 
@@ -115,7 +115,7 @@ interface MemoryCases {
         var runs = new AtomicInteger();
         var invalid = Plan.of(Status.of("")).apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD")));
         shop().start(backups(
-                runs, plan -> Plan.of(Status.of("")).independently(invalid).and(plan)));
+                runs, plan -> Plan.of(Status.of("")).independently(invalid).independently(plan)));
         shop().submit("a", "1");
 
         awaitDone("1");

@@ -50,7 +50,9 @@ class StepOrderTest {
             rolling once-known once-new  | waiting done skipped         | False Waiting
             map wait call                | done waiting skipped         | False Waiting
             invalid (map) call           | failed skipped skipped       | False Invalid
-            (invalid,map) call new prune | failed skipped done done skipped | False Invalid
+            (invalid,map) call prune     | failed skipped done skipped  | False Invalid
+            (invalid) known new call     | failed done skipped skipped  | False Invalid
+            (invalid) (new) call         | failed done done             | False Invalid
             (rolling) call               | waiting done                 | True
             (wait,call) map              | waiting skipped done         | False Waiting
             rolling (map,call) generate  | waiting done skipped done    | False Waiting

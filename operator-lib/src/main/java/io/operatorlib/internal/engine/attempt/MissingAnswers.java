@@ -9,6 +9,7 @@ import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.steps.StepName;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Finds the polls whose answer an observation lacks. A plan that was made without them may have left work undone. */
@@ -33,6 +34,16 @@ public record MissingAnswers(List<Class<?>> states) {
 
     public Optional<Failure> findPending(Observed<?, ?> seen) {
         return find(seen, Polled::isPending, PENDING);
+    }
+
+    /**
+     * Finds a poll without an answer among those that a function has read.
+     *
+     * @param failureIsAnswer whether the controller expects polls to fail
+     */
+    public Optional<Failure> findAmong(Set<Class<?>> read, Observed<?, ?> seen, boolean failureIsAnswer) {
+        var own = new MissingAnswers(states.stream().filter(read::contains).toList());
+        return own.findFailed(seen).filter(any -> !failureIsAnswer).or(() -> own.findPending(seen));
     }
 
     private Optional<Failure> find(Observed<?, ?> seen, Predicate<Polled> test, String reason) {

@@ -61,9 +61,16 @@ public final class PlanExecutor<S, T> {
      * The end of a plan.
      *
      * @param waiting why the plan has stopped, if no step has failed
+     * @param awaitsAnswer whether it has stopped at a pruning, only because a poll has no answer
+     * @param withheld the plan's conditions and Events that would tell of work which is not done
      * @param gone whether the last finalizer was removed, so that the resource no longer exists
      */
-    public record Executed(ReconcileResult result, Optional<Failure> waiting, boolean gone) {}
+    public record Executed(
+            ReconcileResult result,
+            Optional<Failure> waiting,
+            boolean awaitsAnswer,
+            Set<Object> withheld,
+            boolean gone) {}
 
     public PlanExecutor(
             Declarations<S, T> controller,
@@ -117,8 +124,14 @@ public final class PlanExecutor<S, T> {
         return chosen.equals(skippedCleanup);
     }
 
-    /** Carries out a plan; the result says how far it came. */
-    public Executed execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan) throws InterruptedException {
+    /**
+     * Carries out a plan; the result says how far it came.
+     *
+     * @param missingAnswer a poll whose state the plan's function has read, although it was unknown
+     */
+    public Executed execute(
+            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Optional<Failure> missingAnswer)
+            throws InterruptedException {
         Meta resource = from.meta();
 
         Unrecorded before = unrecorded.remove(from.key());
@@ -127,6 +140,7 @@ public final class PlanExecutor<S, T> {
                 attempt,
                 from,
                 plan,
+                missingAnswer,
                 before != null && before.uid().equals(resource.uid()) ? before.actions() : Map.of());
         try {
             return carryOut(run);
@@ -185,6 +199,11 @@ public final class PlanExecutor<S, T> {
             run.pollIfStopped(); // a change of the status alone causes no reconcile
             return false;
         }
+        Optional<String> until = run.describeMissingAnswer();
+        if (until.isPresent()) {
+            run.log().addStop(new StepLog.Open(FINALIZERS, StepState.WAITING, "the finalizer stays" + until.get()));
+            return false;
+        }
         boolean removed = writes(run, FINALIZERS, () -> {
             StepRefusedException.checkObserved(
                     "the finalizer stays", run.from().gaps().namespaces());
@@ -213,11 +232,18 @@ public final class PlanExecutor<S, T> {
                         .map(step -> Failure.ofWait(
                                 step.step(),
                                 step.reason() + services.finalizers().describeWayOut(resource))),
+                log.awaitsAnswer(),
+                log.findWithheld(),
                 gone);
     }
 
     private static Executed end(PlanRun<?, ?> run, End end) {
-        return new Executed(run.log().toResult(end, run.from().meta()), Optional.empty(), false);
+        return new Executed(
+                run.log().toResult(end, run.from().meta()),
+                Optional.empty(),
+                /* awaitsAnswer= */ false,
+                run.log().findWithheld(),
+                /* gone= */ false);
     }
 
     /** Like {@link #passes}, for work that tells whether it has changed something. */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Decides when the {@link Pruner} may delete the children that it has found for one step. The step waits until all earlier steps are done, and the record of a child goes with the child.
+ * Decides when the {@link Pruner} may delete the children that it has found for one step. The step waits until all earlier steps are done, and until the polls that the reconciler has read have answered. The record of a child goes with the child.
  *
  * <p><b>Guarantees.</b> Records are forgotten first, and Jobs are deleted next. So no crash leaves the success of a Job behind after the
  * database that it has filled is gone. One of the {@link RecordedJobs} stays until it has succeeded, and so does what its pods need.
@@ -46,7 +46,9 @@ final class PruneRule {
 
     /** Tells whether {@link #admit} would not have to wait for another step. */
     boolean mayBegin() {
-        return run.from().gaps().all().isEmpty() && run.log().firstOpen().isEmpty();
+        return run.from().gaps().all().isEmpty()
+                && run.log().firstOpen().isEmpty()
+                && run.describeMissingAnswer().isEmpty();
     }
 
     /** Throws {@link StepRefusedException} if a child has to wait for another step. */
@@ -60,6 +62,10 @@ final class PruneRule {
             throw new StepRefusedException(
                     StepRefusedException.WAITING,
                     child + " stays until this step is done: " + open.state().describe(open.step(), open.reason()));
+        });
+        run.describeMissingAnswer().ifPresent(until -> {
+            run.log().noteAwaitedAnswer();
+            throw new StepRefusedException(StepRefusedException.WAITING, child + " stays" + until);
         });
     }
 

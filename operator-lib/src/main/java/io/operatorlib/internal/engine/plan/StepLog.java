@@ -1,13 +1,17 @@
 package io.operatorlib.internal.engine.plan;
 
+import com.google.common.collect.Maps;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.steps.StepName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What has become of the steps of one plan so far. */
 final class StepLog {
@@ -15,6 +19,8 @@ final class StepLog {
     private final List<String> effects = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
     private final List<Failure> independentFailures = new ArrayList<>();
+    private final Map<Object, Boolean> reports = new HashMap<>();
+    private boolean awaitsAnswer;
     private Optional<Open> firstOpen = Optional.empty();
     private Optional<Open> firstOpenJob = Optional.empty();
     private Optional<Open> lastIfOpen = Optional.empty();
@@ -55,6 +61,25 @@ final class StepLog {
 
     Optional<Open> stop() {
         return stop;
+    }
+
+    /** Records that a step is left out only because a poll has no answer. */
+    void noteAwaitedAnswer() {
+        awaitsAnswer = true;
+    }
+
+    boolean awaitsAnswer() {
+        return awaitsAnswer;
+    }
+
+    /** Records whether the steps before a condition or an Event allow it. One that the plan has twice counts if either place does. */
+    void addReport(Object claim, boolean counts) {
+        reports.merge(claim, counts, Boolean::logicalOr);
+    }
+
+    /** The conditions and Events that would tell of work which is not done. */
+    Set<Object> findWithheld() {
+        return Maps.filterValues(reports, counts -> !counts).keySet();
     }
 
     /** Records that a step has changed something. */

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.plan;
 
 import io.kubernetes.client.openapi.models.V1Job;
+import io.operatorlib.Condition;
 import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
@@ -26,6 +27,10 @@ import java.util.Optional;
  *
  * <p>With {@code Hold.ALL}, the remaining steps are skipped. An independent part begins with the hold of the sequence around it, and
  * does not change that hold. In a cleanup, Jobs, actions and deletes also wait for the earlier Jobs of all sequences.
+ *
+ * <p>A new remembered value, a true condition and a Normal Event tell of the steps before them. Those are the earlier steps of their sequence with its
+ * independent parts, and the earlier steps of the sequences around it without their other parts. The value and the Event wait until all those are done,
+ * and the condition counts unless one has failed.
  */
 final class TreeWalk<S, T> {
     private final PlanRun<S, T> run;
@@ -38,6 +43,12 @@ final class TreeWalk<S, T> {
     /** The first waiting step of this sequence, or of those around it. */
     private Optional<StepLog.Open> awaited;
 
+    /** That of the steps so far, in this sequence and in those around it. */
+    private Progress own;
+
+    /** That of the independent parts of this sequence so far. */
+    private Progress parts = Progress.DONE;
+
     private Optional<Delay> delay = Optional.empty();
 
     /** The first step that the engine has held back. If that was for its kind, the exception names all kinds that are not served. */
@@ -49,7 +60,8 @@ final class TreeWalk<S, T> {
         }
     }
 
-    private TreeWalk(PlanRun<S, T> run, Hold hold, Optional<StepLog.Open> awaited, boolean isActive) {
+    private TreeWalk(PlanRun<S, T> run, Hold hold, Optional<StepLog.Open> awaited, Progress own, boolean isActive) {
+        this.own = own;
         this.isActive = isActive;
         this.run = run;
         this.log = run.log();
@@ -58,12 +70,12 @@ final class TreeWalk<S, T> {
     }
 
     static void runAll(PlanRun<?, ?> run) throws InterruptedException {
-        new TreeWalk<>(run, Hold.NONE, Optional.empty(), /* isActive= */ true)
+        new TreeWalk<>(run, Hold.NONE, Optional.empty(), Progress.DONE, /* isActive= */ true)
                 .walk(run.tree().sequence());
     }
 
     static void skipAll(PlanRun<?, ?> run) throws InterruptedException {
-        new TreeWalk<>(run, Hold.ALL, Optional.empty(), /* isActive= */ false)
+        new TreeWalk<>(run, Hold.ALL, Optional.empty(), Progress.DONE, /* isActive= */ false)
                 .walk(run.tree().sequence());
     }
 
@@ -77,8 +89,17 @@ final class TreeWalk<S, T> {
     private void visit(Step step) throws InterruptedException {
         if (step instanceof Step.Independent) {
             int before = log.failures().size();
-            new TreeWalk<>(run, hold, awaited, isActive).walk(step.parts());
+            var part = new TreeWalk<>(run, hold, awaited, own, isActive);
+            part.walk(step.parts());
+            parts = parts.and(part.own).and(part.parts);
             log.markIndependent(before);
+        } else if (step instanceof Step.Report report) {
+            Progress before = own.and(parts);
+            log.addReport(
+                    report.claim(),
+                    report.claim() instanceof Condition
+                            ? !before.hasFailed()
+                            : before.open().isEmpty());
         } else if (step instanceof Step.Together group) {
             if (hold != Hold.ALL) {
                 run.sendTogether(group);
@@ -104,11 +125,19 @@ final class TreeWalk<S, T> {
                 log.addStop(log.firstOpenJob().get());
                 hold = Hold.ALL;
             }
+            if (hold != Hold.ALL
+                    && parts.open().isPresent()
+                    && step instanceof Step.Remember
+                    && !rule.passesWaitingStep()) {
+                log.addStop(parts.open().get());
+                hold = Hold.ALL;
+            }
             if (hold == Hold.ALL) {
                 if (isActive) {
                     rule.storeFacts();
                 }
                 log.add(name, StepState.SKIPPED, "");
+                noteOpen(name, StepState.SKIPPED, "", !isActive);
             } else {
                 end(name, rule.carryOut(name));
             }
@@ -116,6 +145,7 @@ final class TreeWalk<S, T> {
             throw e;
         } catch (DeletionRefusedException e) {
             log.addRefusedDeletion(name); // the wait that follows the deletions of a kind ends this sequence
+            noteOpen(name, StepState.FAILED, "", /* hasFailed= */ true);
             run.fail(name, e.refusal());
             // the conditions have only the first refusal, whose cause may be a later one
             Failure refusal = Failure.of(name, e.refusal());
@@ -125,6 +155,7 @@ final class TreeWalk<S, T> {
                 endDelayed(step, name, e);
             } else {
                 log.add(name, StepState.FAILED, "");
+                noteOpen(name, StepState.FAILED, "", /* hasFailed= */ true);
                 run.fail(name, e);
                 delay = Optional.empty();
                 hold = Hold.ALL;
@@ -161,8 +192,13 @@ final class TreeWalk<S, T> {
         if (name.writes()) {
             run.noteMissingObject();
         }
+        noteOpen(name, StepState.WAITING, String.valueOf(why.getMessage()), /* hasFailed= */ true);
         boolean isAwaited = step instanceof Step.RollOut rollout && rollout.awaited();
         end(name, Result.waiting(String.valueOf(why.getMessage()), isAwaited ? Hold.ALL : Hold.CHANGES));
+    }
+
+    private void noteOpen(StepName name, StepState state, String reason, boolean hasFailed) {
+        own = own.and(new Progress(Optional.of(new StepLog.Open(name, state, reason)), hasFailed));
     }
 
     private void end(StepName name, Result result) {
@@ -170,6 +206,13 @@ final class TreeWalk<S, T> {
         if (result.hold() == Hold.NONE) {
             return;
         }
+        // a pruning is left out for the sake of another step, or of a poll
+        noteOpen(
+                name,
+                result.state(),
+                result.reason(),
+                result.state() == StepState.SKIPPED
+                        && (log.awaitsAnswer() || !log.failures().isEmpty()));
         var step = new StepLog.Open(name, result.state(), result.reason());
         awaited = awaited.or(() -> Optional.of(step));
         hold = result.hold();

@@ -46,8 +46,17 @@ final class PlainStatus {
         json.addProperty(TRANSITION, StatusDocument.findTransition(stored, json).orElse(now));
         json.addProperty("reason", condition.reason());
         json.addProperty("message", StatusDocument.shortenMessage(condition.message()));
+        put(json);
+    }
+
+    /** Leaves the stored condition of a type as it is. */
+    void keep(String type) {
+        StatusDocument.condition(stored, type).map(JsonObject::deepCopy).ifPresent(this::put);
+    }
+
+    private void put(JsonObject json) {
         JsonArray list = next.get(CONDITIONS) instanceof JsonArray given ? given : new JsonArray();
-        StatusDocument.condition(next, condition.type())
+        StatusDocument.condition(next, Json.text(json, "type"))
                 .ifPresentOrElse(former -> list.set(list.asList().indexOf(former), json), () -> list.add(json));
         next.add(CONDITIONS, list);
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Guarantees.</b> What other managers have written stays: see {@link StatusOwners}. A condition keeps the time of its
  * last transition while its value is the same. {@code Ready} is not {@code True} for a generation whose steps have failed or
- * are still rolling out.
+ * are still rolling out. A resource whose plan is unfinished always has a {@code Ready}, because Flux and Helm take one without it for ready.
  */
 public final class StatusDocument {
     /** Bytes. The API allows 32 KiB for the message of a condition. Nobody reads that much, and it is copied often. */
@@ -44,6 +44,10 @@ public final class StatusDocument {
     private static final int KEPT_END = 80;
 
     private static final String NOT_RECONCILED = "NotReconciled";
+
+    /** The reason of a {@code Ready} that only stands in for a missing one, and goes when a plan has been carried out. */
+    private static final String PLAN_UNFINISHED = "PlanUnfinished";
+
     private static final String CONDITIONS = "conditions";
     private static final String GENERATION = "observedGeneration";
     private static final String TRANSITION = "lastTransitionTime";
@@ -135,6 +139,19 @@ public final class StatusDocument {
         condition(stored, type).ifPresent(condition -> reported.put(type, condition));
     }
 
+    /** Takes back the plan's condition of a type, and leaves the stored one. */
+    void withhold(String type) {
+        reported.remove(type);
+        keep(type);
+    }
+
+    /** For a kind that has no fields to report: a stored {@code observedGeneration}, such as the default of its CRD, follows the plans. */
+    void advanceGeneration() {
+        if (open && fields.has(GENERATION)) {
+            fields.addProperty(GENERATION, generation);
+        }
+    }
+
     /** The types of the reported conditions. */
     Set<String> types() {
         return reported.keySet();
@@ -149,6 +166,12 @@ public final class StatusDocument {
     void doubtReady(Outcome outcome, Supplier<Optional<String>> rollout) {
         Optional<JsonObject> before = condition(stored, Condition.READY).filter(StatusDocument::holds);
         JsonObject planned = reported.get(Condition.READY);
+        if (planned == null && open && lacksReady()) {
+            if (outcome instanceof Outcome.Failed failed) {
+                report(Condition.unknown(Condition.READY, PLAN_UNFINISHED, message(failed)));
+            }
+            return;
+        }
         if (planned == null
                 && !complete
                 && own.test(Condition.READY)
@@ -177,13 +200,28 @@ public final class StatusDocument {
         }
     }
 
+    /** Tells whether the next status would have no {@code Ready}, unless one is reported. */
+    private boolean lacksReady() {
+        return condition(stored, Condition.READY).isEmpty() || isRemoved(Condition.READY);
+    }
+
+    /** Tells whether the stored condition of a type goes, unless it is reported. */
+    private boolean isRemoved(String type) {
+        return (complete || (type.equals(Condition.READY) && hasStandIn(stored)))
+                && own.test(type)
+                && !type.equals(RememberedValues.CONDITION);
+    }
+
+    /** Tells whether the {@code Ready} of a status is the library's, for want of the controller's. */
+    static boolean hasStandIn(JsonObject status) {
+        return hasReason(status, Condition.READY, PLAN_UNFINISHED);
+    }
+
     /** The next status. */
     JsonObject json() {
         reported.remove(RememberedValues.CONDITION); // a reconciler may pass the stored conditions on
         JsonArray conditions = StatusOwners.conditions(
-                Json.objects(stored, CONDITIONS),
-                List.copyOf(reported.values()),
-                type -> complete && own.test(type) && !type.equals(RememberedValues.CONDITION));
+                Json.objects(stored, CONDITIONS), List.copyOf(reported.values()), this::isRemoved);
         conditions
                 .asList()
                 .sort(Comparator.comparing(
@@ -264,8 +302,9 @@ public final class StatusDocument {
         keep(Condition.RECONCILED);
         JsonObject ready = reported.get(Condition.READY);
         if (!holds(verdict.get())
-                && ready != null
-                && (holds(ready) || Json.text(ready, "reason").equals(NOT_RECONCILED))) {
+                && (ready == null
+                        ? hasStandIn(stored)
+                        : holds(ready) || Json.text(ready, "reason").equals(NOT_RECONCILED))) {
             keep(Condition.READY);
         }
     }

@@ -132,10 +132,16 @@ public final class StatusWriter<S, T> {
      * Writes what a plan reports, and the outcome of carrying it out. If the status is refused, the former one stays, and
      * its condition {@code Reconciled} tells why.
      *
+     * @param withheld the plan's conditions that stay as they are stored, because a step before them has failed
      * @param result the result of carrying out the plan
      */
     public Written write(
-            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Outcome outcome, ReconcileResult result) {
+            ReconcileAttempt attempt,
+            Snapshot<S, T> from,
+            Plan<T> plan,
+            Set<Object> withheld,
+            Outcome outcome,
+            ReconcileResult result) {
         attempt.begin(STEP);
         boolean failed = outcome instanceof Outcome.Failed;
         boolean silent = isSilent(plan);
@@ -146,13 +152,14 @@ public final class StatusWriter<S, T> {
                         Json.object(from.object(), "status"),
                         Condition.RECONCILED,
                         MissingAnswers.FAILED,
-                        MissingAnswers.PENDING);
+                        MissingAnswers.PENDING)
+                || (pending.isEmpty() && StatusDocument.hasStandIn(Json.object(from.object(), "status")));
         try {
             boolean adopted = adoptFields(attempt, from.object());
             if (silent && (!form.isOpen() || !hasNews)) {
                 return new Written(adopted ? result.withEffect(STATUS) : result, Optional.empty(), failed);
             }
-            Stored stored = store(attempt, from.object(), outcome, plan, pending);
+            Stored stored = store(attempt, from.object(), outcome, plan, withheld, pending);
             boolean changed = adopted || stored.changed();
             ReconcileResult next = requeueForNewOutcome(from, outcome, result);
             return new Written(changed ? next.withEffect(STATUS) : next, Optional.empty(), stored.hides(outcome));
@@ -263,7 +270,7 @@ public final class StatusWriter<S, T> {
             return object.isEmpty() ? Report.UNNECESSARY : Report.HIDDEN;
         }
         try {
-            Stored stored = store(attempt, object.get(), outcome, Plan.withoutStatus(), Optional.empty());
+            Stored stored = store(attempt, object.get(), outcome, Plan.withoutStatus(), Set.of(), Optional.empty());
             if (stored.hides(outcome)) {
                 return Report.HIDDEN;
             }
@@ -286,6 +293,7 @@ public final class StatusWriter<S, T> {
             JsonObject observed,
             Outcome outcome,
             Plan<T> plan,
+            Set<Object> withheld,
             Optional<Failure> pendingPoll) {
         var target = new ObjectRef(KindRef.of(kind), Json.key(observed));
         String uid = Json.uid(observed);
@@ -295,8 +303,8 @@ public final class StatusWriter<S, T> {
             JsonObject before = Json.object(object, "status");
             boolean plain = form.isPlain();
             JsonObject status = plain
-                    ? mergePlain(object, outcome, plan)
-                    : merge(attempt, object, generation, outcome, plan, pendingPoll);
+                    ? mergePlain(object, outcome, plan, withheld)
+                    : merge(attempt, object, generation, outcome, plan, withheld, pendingPoll);
             if (Json.equal(status, before)
                     || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, identify(status), object)) {
                 return new Stored(before, false);
@@ -351,6 +359,7 @@ public final class StatusWriter<S, T> {
             long generation,
             Outcome outcome,
             Plan<T> plan,
+            Set<Object> withheld,
             Optional<Failure> pendingPoll) {
         var owners = StatusOwners.of(object, this::isOwn, custom);
         var document = new StatusDocument(
@@ -369,6 +378,11 @@ public final class StatusWriter<S, T> {
                             "the status has several conditions of the type " + type
                                     + ": to store all, set ControllerOptions.plainStatus"));
             document.plan(planned, plan.conditions());
+            plan.conditions().stream()
+                    .filter(withheld::contains)
+                    .forEach(condition -> document.withhold(condition.type()));
+        } else if (kind.status() == Void.class) {
+            document.advanceGeneration();
         }
         complete(document, attempt, object, generation, outcome);
         pendingPoll
@@ -378,10 +392,16 @@ public final class StatusWriter<S, T> {
         return document.json();
     }
 
-    private JsonObject mergePlain(JsonObject object, Outcome outcome, Plan<T> plan) {
+    private JsonObject mergePlain(JsonObject object, Outcome outcome, Plan<T> plan, Set<Object> withheld) {
         var owners = StatusOwners.of(object, this::isOwn, custom);
         var status = new PlainStatus(Json.object(object, "status"), owners, encodeStatus(plan), scheduler.now());
-        plan.conditions().forEach(status::report);
+        for (Condition condition : plan.conditions()) {
+            if (withheld.contains(condition)) {
+                status.keep(condition.type());
+            } else {
+                status.report(condition);
+            }
+        }
         if (custom && !isSilent(plan) && outcome instanceof Outcome.Failed failed && !isHarmless(outcome)) {
             status.doubtReady(failed);
         }

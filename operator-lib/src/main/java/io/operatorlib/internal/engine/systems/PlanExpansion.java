@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.systems;
 
+import com.google.common.collect.Iterables;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.external.ExternalKind;
@@ -52,9 +53,14 @@ final class PlanExpansion<S, T> {
         List<Step> expanded = recordWanted();
         expanded.addAll(expand(steps, new HashSet<>()));
         // a plan without steps would leave the last condition Reconciled as it is
-        return expanded.isEmpty() && !steps.isEmpty()
-                ? List.of(new Step.Wait(true, "the external objects are as wanted"))
-                : expanded;
+        if (hasOnlyReports(expanded) && !hasOnlyReports(steps)) {
+            expanded.add(new Step.Wait(true, "the external objects are as wanted"));
+        }
+        return expanded;
+    }
+
+    private static boolean hasOnlyReports(List<Step> steps) {
+        return steps.stream().allMatch(Step.Report.class::isInstance);
     }
 
     /** The records come first, so that they are stored even if the plan stops before the step of their object. */
@@ -95,16 +101,21 @@ final class PlanExpansion<S, T> {
     private List<Step> expand(List<Step> sequence, Set<Step.ApplyExternal> applied) {
         var steps = new ArrayList<Step>();
         Optional<String> awaited = Optional.empty();
+        var reports = new ArrayList<Step>(); // those among successive applies follow their common wait
+        boolean continues = false;
         for (int i = 0; i < sequence.size(); i++) {
             Step step = sequence.get(i);
-            if (step instanceof Step.ApplyExternal object) {
+            if (step instanceof Step.Report && continues) {
+                reports.add(step);
+            } else if (step instanceof Step.ApplyExternal object) {
                 Optional<String> own = apply(object, steps, applied.add(object));
                 awaited = awaited.or(() -> own);
-                if (!(i + 1 < sequence.size()
-                        && sequence.get(i + 1) instanceof Step.ApplyExternal next
-                        && next.kind().type().equals(object.kind().type()))) {
+                continues = beginsWithKind(sequence.subList(i + 1, sequence.size()), object.kind());
+                if (!continues) {
                     awaited.ifPresent(what -> waitUntil(what, steps));
                     awaited = Optional.empty();
+                    steps.addAll(reports);
+                    reports.clear();
                 }
             } else if (step instanceof Step.PruneExternal prune) {
                 findListed(prune.kind(), steps).ifPresent(found -> prune(prune.kind(), found, steps));
@@ -116,6 +127,11 @@ final class PlanExpansion<S, T> {
             }
         }
         return steps;
+    }
+
+    private static boolean beginsWithKind(List<Step> rest, ExternalKind<?> kind) {
+        return Iterables.find(rest, step -> !(step instanceof Step.Report), null) instanceof Step.ApplyExternal next
+                && next.kind().type().equals(kind.type());
     }
 
     /** @param writes false for the repetition of a statement, which only waits */

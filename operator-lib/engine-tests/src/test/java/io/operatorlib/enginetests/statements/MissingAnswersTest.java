@@ -1,0 +1,177 @@
+package io.operatorlib.enginetests.statements;
+
+import static io.operatorlib.enginetests.statements.Apps.APP;
+import static io.operatorlib.enginetests.statements.Apps.FINALIZER;
+import static io.operatorlib.enginetests.statements.Apps.claim;
+import static io.operatorlib.enginetests.statements.Apps.map;
+import static io.operatorlib.enginetests.statements.Apps.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.enginetests.statements.Apps.Call;
+import io.operatorlib.enginetests.statements.Apps.Spec;
+import io.operatorlib.enginetests.statements.Apps.Status;
+import io.operatorlib.internal.json.Json;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The obvious code takes a state that is unknown for an empty one. Each poll takes two seconds. */
+class MissingAnswersTest {
+    private record Shards(List<String> names) {}
+
+    private final Apps apps = new Apps();
+    private List<String> shards = List.of("east");
+    private boolean down;
+
+    @AfterEach
+    void close() {
+        apps.close();
+    }
+
+    private Controller<Spec, Status> polling() {
+        return Apps.controller().polls(Shards.class, Duration.ofSeconds(30), seen -> {
+            apps.scheduler().sleep(Duration.ofSeconds(2));
+            if (down) {
+                throw new IOException("connection refused");
+            }
+            return new Shards(shards);
+        });
+    }
+
+    private static List<String> readShards(Observed<Spec, Status> seen) {
+        return seen.externalState(Shards.class).known().map(Shards::names).orElse(List.of());
+    }
+
+    private static Plan<Status> planClaims(Observed<Spec, Status> seen) {
+        var plan = plan();
+        for (String shard : readShards(seen)) {
+            plan = plan.apply(claim(seen, shard));
+        }
+        return plan.prune(V1PersistentVolumeClaim.class).condition(Condition.ready(true, "Provisioned", ""));
+    }
+
+    private static Plan<Status> dropShards(Observed<Spec, Status> seen) {
+        return readShards(seen).isEmpty() ? plan() : plan().run(new Call("drop"));
+    }
+
+    private String findUidOfClaim() {
+        return apps.cluster
+                .get(V1PersistentVolumeClaim.class, "a-east")
+                .orElseThrow()
+                .getMetadata()
+                .getUid();
+    }
+
+    @Test
+    void anOutagePrunesNothingUntilThePollHasAnswered() {
+        apps.start(polling().reconcile(MissingAnswersTest::planClaims));
+        apps.declare("a", "");
+        String uid = findUidOfClaim();
+
+        down = true;
+        apps.settle();
+        assertThat(findUidOfClaim()).isEqualTo(uid);
+        assertThat(apps.reconciled("a")).isEqualTo("False PollFailed: Poll Shards: connection refused");
+
+        down = false;
+        shards = List.of("west");
+        apps.settle();
+        assertThat(apps.has(V1PersistentVolumeClaim.class, "a-east")).isFalse();
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartPrunesNothing(boolean expectsFailedPolls) {
+        var options = expectsFailedPolls ? ControllerOptions.of(APP).expectsFailedPolls() : ControllerOptions.of(APP);
+        apps.start(options, polling().reconcile(MissingAnswersTest::planClaims));
+        apps.declare("a", "");
+        String uid = findUidOfClaim();
+
+        apps.start(options, polling().reconcile(MissingAnswersTest::planClaims));
+
+        assertThat(findUidOfClaim()).isEqualTo(uid);
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void aRestartChangesNoCondition() {
+        apps.start(polling().reconcile(MissingAnswersTest::planClaims));
+        apps.declare("a", "");
+        String version = Json.resourceVersion(apps.get("a"));
+
+        apps.start(polling().reconcile(MissingAnswersTest::planClaims));
+
+        assertThat(Json.resourceVersion(apps.get("a"))).isEqualTo(version);
+    }
+
+    @Test
+    void aPlanThatHasNotReadTheStatePrunesDuringAnOutage() {
+        apps.start(polling()
+                .reconcile(seen -> plan().apply(map(seen, seen.spec().text())).prune()));
+        apps.declare("a", "one");
+        down = true;
+
+        apps.declare("a", "two");
+
+        assertThat(apps.has(V1ConfigMap.class, "a-one")).isFalse();
+    }
+
+    @Test
+    void aCleanupThatHasReadTheStateWaitsForTheAnswer() {
+        apps.start(polling().cleanup(FINALIZER, MissingAnswersTest::dropShards).reconcile(seen -> plan()));
+        apps.declare("a", "");
+        down = true;
+        apps.settle();
+
+        apps.delete("a");
+        assertThat(apps.reconciled("a"))
+                .startsWith(
+                        "False Waiting: Finalizers: the finalizer stays until Poll Shards has an answer: connection refused")
+                .endsWith("remove the finalizer " + FINALIZER);
+
+        down = false;
+        apps.settle();
+        assertThat(apps.calls).containsExactly("drop");
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aCleanupThatHasNotReadTheStateEndsDuringAnOutage() {
+        apps.start(polling()
+                .cleanup(FINALIZER, seen -> plan().run(new Call("drop")))
+                .reconcile(MissingAnswersTest::planClaims));
+        apps.declare("a", "");
+        down = true;
+        apps.settle();
+
+        apps.delete("a");
+
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aFailureThatTheControllerExpectsIsAnAnswer() {
+        apps.start(
+                ControllerOptions.of(APP).expectsFailedPolls(),
+                polling().cleanup(FINALIZER, MissingAnswersTest::dropShards).reconcile(seen -> plan()));
+        apps.declare("a", "");
+        down = true;
+        apps.settle();
+
+        apps.delete("a");
+
+        assertThat(apps.exists("a")).isFalse();
+    }
+}

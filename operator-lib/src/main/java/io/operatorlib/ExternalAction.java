@@ -8,8 +8,8 @@ package io.operatorlib;
  * the handler needs, including the state that the decision was based on. An action may run more than once: after a
  * crash, or if a reply was lost.
  *
- * <p>The text of an action appears in the log, and after a failure in the status of the resource. So keep passwords out of the
- * record, or leave them out of its {@code toString}.
+ * <p>The text of an action appears in the log, and after a failure in the status of the resource. The library conceals the values
+ * of the Secrets that the resource has seen. It cannot recognize a password from another source, so leave that out of {@code toString}.
  *
  * <pre>{@code
  * sealed interface DnsChange extends ExternalAction {

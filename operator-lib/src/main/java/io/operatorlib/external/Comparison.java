@@ -1,6 +1,10 @@
 package io.operatorlib.external;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a listed object needs: nothing, time, or an update. It is the answer of {@link ExternalKind#comparedBy}, and an immutable value.
@@ -12,7 +16,7 @@ import java.util.Objects;
  *         .updateIf(found.nodes() != wanted.nodes(), "number of nodes")
  * }</pre>
  *
- * <p>The strings of the rules appear in conditions, so they must hold no password. Comparisons are equal if the same rule has decided them.
+ * <p>The strings of the rules appear in conditions. Comparisons are equal if the same rule has decided them.
  */
 public final class Comparison {
     private static final Comparison AS_WANTED = new Comparison(Need.NOTHING, "", /* usable= */ true);
@@ -36,6 +40,26 @@ public final class Comparison {
     /** The answer if no rule applies. */
     public static Comparison asWanted() {
         return AS_WANTED;
+    }
+
+    /** An update of an object whose value is not the wanted one. The values stay out of its text, because they may be confidential. */
+    static Comparison ofDifferent(Object found, Object wanted) {
+        String fields = found instanceof Record && found.getClass().equals(wanted.getClass())
+                ? Stream.of(found.getClass().getRecordComponents())
+                        .filter(field -> differs(field.getAccessor(), found, wanted))
+                        .map(RecordComponent::getName)
+                        .collect(Collectors.joining(", "))
+                : "";
+        return AS_WANTED.updateIf(true, fields.isEmpty() ? "shows its update" : "shows its update: " + fields);
+    }
+
+    /** A component that a module does not open is not named. */
+    private static boolean differs(Method accessor, Object found, Object wanted) {
+        try {
+            return accessor.trySetAccessible() && !Objects.equals(accessor.invoke(found), accessor.invoke(wanted));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the accessor " + accessor + " has failed", e);
+        }
     }
 
     /**

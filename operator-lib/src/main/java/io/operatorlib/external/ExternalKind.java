@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The comparison and the options count only on the value that {@link ExternalSystem#kind} gets, and not on one in a plan.
  *
- * @param <D> describes an object; usually a record. It appears in conditions, unless the kind has {@link #comparing} or
- *     {@link #comparedBy}. So it must otherwise hold no password
+ * @param <D> describes an object; usually a record
  */
 public final class ExternalKind<D> {
     /** What the author has said about the objects. */
@@ -55,7 +54,7 @@ public final class ExternalKind<D> {
     }
 
     /**
-     * A kind whose objects are as wanted if their values are equal.
+     * A kind whose objects are as wanted if their values are equal. Messages name the components of a record that differ, and not their values.
      *
      * @param name a noun for messages, as in "the queue orders"
      * @param type a class that no other kind or poll of the controller has
@@ -70,9 +69,7 @@ public final class ExternalKind<D> {
     }
 
     private static <D> Comparison compareWhole(D found, D wanted) {
-        return found.equals(wanted)
-                ? Comparison.asWanted()
-                : Comparison.asWanted().updateIf(true, "has changed from " + found + " to " + wanted);
+        return found.equals(wanted) ? Comparison.asWanted() : Comparison.ofDifferent(found, wanted);
     }
 
     /**

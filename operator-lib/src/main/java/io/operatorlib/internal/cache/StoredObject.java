@@ -9,6 +9,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.LargeSpecs;
 import java.lang.ref.WeakReference;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ public final class StoredObject {
     private final @Nullable Object summary;
     private final CompressedText text;
     private final @Nullable String problem;
+    private final Set<String> confidential;
 
     // weak, so that it costs no memory that anything else needs
     private volatile @Nullable WeakReference<Decoded> decoded;
@@ -39,7 +41,12 @@ public final class StoredObject {
 
     private record Decoded(Object type, Object value) {}
 
-    private StoredObject(JsonObject json, CompressedText text, @Nullable String problem, @Nullable Object summary) {
+    private StoredObject(
+            JsonObject json,
+            CompressedText text,
+            @Nullable String problem,
+            @Nullable Object summary,
+            Set<String> confidential) {
         this.key = Json.key(json);
         this.uid = Json.uid(json);
         this.resourceVersion = Json.resourceVersion(json);
@@ -56,6 +63,7 @@ public final class StoredObject {
         this.summary = summary;
         this.text = text;
         this.problem = problem;
+        this.confidential = confidential;
     }
 
     /**
@@ -82,10 +90,12 @@ public final class StoredObject {
             throw new CodecException("metadata.name", "is required");
         }
         try {
-            return new StoredObject(json, storage.apply(projection.of(json).toString()), null, summarizer.apply(json));
+            String kept = projection.of(json).toString();
+            return new StoredObject(
+                    json, storage.apply(kept), null, summarizer.apply(json), projection.findConfidential(json, kept));
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError e) {
             String problem = e instanceof CodecException ? e.getMessage() : "the projection has failed: " + e;
-            return new StoredObject(json, storage.apply(references(json)), String.valueOf(problem), null);
+            return new StoredObject(json, storage.apply(references(json)), String.valueOf(problem), null, Set.of());
         }
     }
 
@@ -98,7 +108,7 @@ public final class StoredObject {
         if (Json.text(json, "metadata", "name").isEmpty()) {
             throw new CodecException("metadata.name", "is required");
         }
-        return new StoredObject(json, NO_CONTENT, null, null).withoutContent();
+        return new StoredObject(json, NO_CONTENT, null, null, Set.of()).withoutContent();
     }
 
     /** The same version without its content. */
@@ -118,6 +128,7 @@ public final class StoredObject {
         this.summary = whole.summary;
         this.text = NO_CONTENT;
         this.problem = null;
+        this.confidential = Set.of();
     }
 
     /** Tells whether the content was kept: see {@link Retention}. If not, it cannot be read. */
@@ -204,6 +215,11 @@ public final class StoredObject {
     /** Tells whether the projection has kept the same of both. */
     public boolean hasSameContent(StoredObject other) {
         return hasContent() && !broken() && !other.broken() && text().equals(other.text());
+    }
+
+    /** See {@link Projection#findConfidential}. */
+    public Set<String> confidential() {
+        return confidential;
     }
 
     /** See {@link Store#summarizeWith}; null if there is none. */

@@ -25,6 +25,7 @@ import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.records.RecordTexts;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.DroppedValues;
+import io.operatorlib.internal.log.LogScope;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
@@ -158,6 +159,14 @@ final class ControllerLoop<S, T> {
             while (state.poller.pending(key) && state.observer.selected(key).isPresent()) {
                 scheduler.sleep(ASK);
             }
+            reconcileOnce(key, held);
+            progress.run();
+        }
+    }
+
+    @SuppressWarnings("try") // the scope is only closed
+    private void reconcileOnce(ResourceKey key, Consumer<String> held) throws InterruptedException {
+        try (var unused = LogScope.open(state.observer.secretsSeenBy(key)::conceal)) {
             Optional<Failure> loss = reconciler.findLossByWrite(key);
             ReconcileResult result = loss.isPresent()
                     ? ReconcileResult.of(new End.Failed(loss.get()))
@@ -173,7 +182,6 @@ final class ControllerLoop<S, T> {
             } else {
                 log.reconciled(key, result, Duration.ZERO);
             }
-            progress.run();
         }
     }
 
@@ -262,7 +270,9 @@ final class ControllerLoop<S, T> {
                         .selected(key)
                         .map(resource -> RecordTexts.describe(RememberedValues.of(resource.json())))
                         .orElse(List.of()));
-        return explanations.explain(controller.kind().kind(), key, now);
+        return explanations
+                .explain(controller.kind().kind(), key, now)
+                .map(text -> state.observer.secretsSeenBy(key).conceal(text));
     }
 
     /** One line for each call that is waiting, the oldest first, and then one for each that stands in the line of a server. */
@@ -306,10 +316,18 @@ final class ControllerLoop<S, T> {
                         : context.fenced.remaining(),
                 controller.deadline(),
                 scheduler,
-                trace);
+                trace,
+                state.observer.secretsSeenBy(key));
     }
 
+    @SuppressWarnings("try") // the scope is only closed
     private void reconcile(ReconcileAttempt attempt) throws InterruptedException {
+        try (var unused = LogScope.open(attempt.secrets()::conceal)) {
+            runAndFinish(attempt);
+        }
+    }
+
+    private void runAndFinish(ReconcileAttempt attempt) throws InterruptedException {
         state.unread.beginReconcile(attempt.key());
         var because = reasons.take(attempt.key());
         Duration polls = state.poller.awaitedAfterEdit(attempt.key());
@@ -427,6 +445,7 @@ final class ControllerLoop<S, T> {
             // the resource does not exist: only if it is created again
             metrics.ended(LoopMetrics.Result.SUCCESS, took);
             watchdog.forget(key);
+            state.observer.forgetSecretsIfGone(key);
             queue.settle(key);
         }
     }

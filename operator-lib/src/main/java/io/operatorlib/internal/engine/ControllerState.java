@@ -27,7 +27,7 @@ final class ControllerState<S, T> implements Workers.Calls {
     final ExternalStatePoller<S, T> poller;
     final ManagedSystems<S, T> systems;
     final WriteTurns writeTurns;
-    final LastOutcomes outcomes = new LastOutcomes();
+    final LastOutcomes outcomes;
     final PendingWrites pendingWrites;
     final RepeatedWrites repeatedWrites;
     final UnreadChanges unread = new UnreadChanges();
@@ -54,6 +54,7 @@ final class ControllerState<S, T> implements Workers.Calls {
                 context.visible(KindRef.of(controller.kind())),
                 context.client,
                 context.scheduler);
+        this.outcomes = new LastOutcomes(observer::secretsSeenBy);
         Kind<S, T> kind = controller.kind();
         this.writeTurns = new WriteTurns(controller.workers(), turnHasCome);
         this.systems = new ManagedSystems<>(

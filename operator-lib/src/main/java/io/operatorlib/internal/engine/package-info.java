@@ -7,6 +7,7 @@
  * <ul>
  *   <li>{@code caches} and {@code observe}: what the caches show of a resource
  *   <li>{@code credentials}: the Secrets that cleanups need
+ *   <li>{@code concealment}: the values of Secrets that no message may show
  *   <li>{@code crds}: the installed CRDs, and the resources that are held back because of them
  *   <li>{@code attempt}: one reconcile attempt, with its deadline and its result
  *   <li>{@code places}: when a slow reconcile or poll lets the next one begin

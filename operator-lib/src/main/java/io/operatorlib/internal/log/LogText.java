@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.helpers.MessageFormatter;
 
-/** Escapes the parts of a log entry as JSON does, so that a user's text can neither begin a line nor end a quoted value. */
+/** Escapes the parts of a log entry as JSON does, so that a user's text can neither begin a line nor end a quoted value. It first conceals what the {@link LogScope} asks for. */
 final class LogText {
     private static final String PLACEHOLDER = "{}";
 
@@ -24,8 +24,8 @@ final class LogText {
             escaped[i] = argument == null || argument instanceof Number || argument instanceof Boolean
                     ? argument
                     : escape(
-                            MessageFormatter.arrayFormat(PLACEHOLDER, new Object[] {argument}, null)
-                                    .getMessage(),
+                            LogScope.conceal(MessageFormatter.arrayFormat(PLACEHOLDER, new Object[] {argument}, null)
+                                    .getMessage()),
                             quoted);
         }
         return escaped;
@@ -70,7 +70,7 @@ final class LogText {
         };
     }
 
-    /** The exception itself, or a copy with the same stack traces if a message in it needs an escape. */
+    /** The exception itself, or a copy with the same stack traces if a message in it needs an escape or has to be concealed. */
     static Throwable escapeMessages(Throwable thrown) {
         return isPlain(thrown, newIdentitySet()) ? thrown : copy(thrown, newIdentitySet());
     }
@@ -86,7 +86,7 @@ final class LogText {
         }
         // backends print either of the two
         String texts = thrown + " " + thrown.getMessage();
-        boolean plain = escape(texts, false).equals(texts) && isPlain(thrown.getCause(), seen);
+        boolean plain = escape(LogScope.conceal(texts), false).equals(texts) && isPlain(thrown.getCause(), seen);
         for (Throwable suppressed : thrown.getSuppressed()) {
             plain = plain && isPlain(suppressed, seen);
         }
@@ -97,7 +97,8 @@ final class LogText {
         seen.add(thrown);
         Throwable cause = thrown.getCause();
         var copy = new EscapedException(
-                escape(thrown.toString(), false), cause == null || seen.contains(cause) ? null : copy(cause, seen));
+                escape(LogScope.conceal(thrown.toString()), false),
+                cause == null || seen.contains(cause) ? null : copy(cause, seen));
         copy.setStackTrace(thrown.getStackTrace());
         for (Throwable suppressed : thrown.getSuppressed()) {
             if (!seen.contains(suppressed)) {

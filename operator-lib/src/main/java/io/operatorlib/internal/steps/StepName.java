@@ -1,6 +1,7 @@
 package io.operatorlib.internal.steps;
 
 import io.kubernetes.client.common.KubernetesObject;
+import java.util.function.UnaryOperator;
 
 /**
  * Says which step or which work of the library is meant, as text for people and as values for programs.
@@ -67,6 +68,11 @@ public record StepName(Type type, String kind, String subject) {
     /** Tells whether the step creates an object, or tries that in a dry run. */
     public boolean creates() {
         return type == Type.CREATE || type == Type.DRY_RUN || type == Type.GENERATE;
+    }
+
+    /** The same name with a changed text of its action or work. The name of an object is public, and programs compare it. */
+    public StepName conceal(UnaryOperator<String> concealer) {
+        return writes() ? this : new StepName(type, kind, concealer.apply(subject));
     }
 
     /** Such as {@code Apply Service hello}. */

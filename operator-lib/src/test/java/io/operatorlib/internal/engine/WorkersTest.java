@@ -2,9 +2,11 @@ package io.operatorlib.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Interners;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.places.FreshKeys;
 import io.operatorlib.internal.engine.places.PlaceRules;
 import io.operatorlib.internal.queue.Backoff;
@@ -32,7 +34,12 @@ class WorkersTest {
                 "test",
                 queue,
                 key -> new ReconcileAttempt(
-                        key, () -> Duration.ofDays(1), Duration.ofMinutes(1), scheduler, Tracing.Trace.NONE),
+                        key,
+                        () -> Duration.ofDays(1),
+                        Duration.ofMinutes(1),
+                        scheduler,
+                        Tracing.Trace.NONE,
+                        new SeenSecrets(key, Interners.newWeakInterner())),
                 body,
                 turn -> {},
                 new PlaceRules(1, Optional.empty()),

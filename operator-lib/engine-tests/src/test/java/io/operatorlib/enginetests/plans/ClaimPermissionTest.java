@@ -50,9 +50,6 @@ class ClaimPermissionTest {
             assertThat(roles.forbidden()).isEmpty();
             assertThat(cluster.get("/apis/apps/v1/namespaces/default/statefulsets/a-db"))
                     .isPresent();
-            assertThat(cluster.list("/apis/events.k8s.io/v1/namespaces/default/events")
-                            .toString())
-                    .contains("VolumesNotChecked");
         }
     }
 }

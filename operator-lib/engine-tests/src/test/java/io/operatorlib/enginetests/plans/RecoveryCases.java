@@ -137,7 +137,7 @@ interface RecoveryCases {
     }
 
     @Test
-    default void aSecretThatIsNotRetainedIsRotatedByItsName() {
+    default void aSecretThatIsNotRetainedGetsANewNameOnlyIfAUserAcceptsNewValues() {
         startWith(seen -> {
             V1StatefulSet database = database(seen, "a-" + text(seen), "1Gi");
             database.getSpec()
@@ -149,9 +149,15 @@ interface RecoveryCases {
 
         shop().declare("a", "new");
 
-        assertThat(readDatabase()).contains("a-new");
+        shop().awaitOutcome("False SecretLost");
+        assertThat(readDatabase()).contains("a-old");
+        assertThat(shop().get(SECRETS, "a-new").keySet()).isEmpty();
+
+        String annotation = shop().said("a", "Reconciled").replaceAll(".* annotation (\\S+).*", "$1");
+        shop().patch(APPS, "a", "{'metadata':{'annotations':{'" + annotation + "':null}}}");
+
+        shop().await("the new name", () -> readDatabase().contains("a-new"));
         assertThat(shop().get(SECRETS, "a-old").keySet()).isNotEmpty();
-        shop().await("the Event", () -> shop().warnings().toString().contains("VolumesNotChecked"));
     }
 
     @ParameterizedTest

@@ -304,12 +304,12 @@ interface SecretCases {
     }
 
     @Test
-    default void secretIsGeneratedWithAWarningIfClaimsCannotBeRead() {
+    default void secretIsGeneratedIfClaimsCannotBeRead() {
         shop().forbid("persistentvolumeclaims");
         operateBesideAnEarlierClaim();
         shop().declare("a", "before");
         awaitOutcome("True");
-        shop().await("the warning", () -> shop().warnings().toString().contains("VolumesNotChecked"));
+        assertThat(storedPassword()).isNotEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.operatorlib.Outcome;
 import io.operatorlib.Outcome.Cause;
 import io.operatorlib.PodClientException;
 import io.operatorlib.ValueInternals;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.observe.UndecodableException;
 import io.operatorlib.internal.json.SpecialCharacters;
 import io.operatorlib.internal.kube.ApiException;
@@ -111,6 +112,12 @@ public record Failure(StepFailure what, Duration atLeast) {
     /** The same failure with a longer message. */
     public Failure append(String more) {
         return new Failure(new StepFailure(step(), cause(), reason(), message() + more, what.alone()), atLeast);
+    }
+
+    /** The same failure without the values of Secrets. */
+    public Failure conceal(SeenSecrets secrets) {
+        StepName step = step().conceal(secrets::conceal);
+        return new Failure(new StepFailure(step, cause(), reason(), secrets.conceal(message()), what.alone()), atLeast);
     }
 
     /** The same failure, to be retried after the back-off alone. */

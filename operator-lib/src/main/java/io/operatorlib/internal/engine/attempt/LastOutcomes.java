@@ -2,15 +2,22 @@ package io.operatorlib.internal.engine.attempt;
 
 import io.operatorlib.Outcome;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of each resource's last reconcile. One entry for each live resource that was reconciled. */
 public final class LastOutcomes {
     private final Map<ResourceKey, Outcome> last = new HashMap<>();
     private final Map<String, Integer> failing = new HashMap<>(); // by reason
+    private final Function<ResourceKey, SeenSecrets> secrets;
+
+    public LastOutcomes(Function<ResourceKey, SeenSecrets> secrets) {
+        this.secrets = secrets;
+    }
 
     public synchronized Outcome of(ResourceKey key) {
         return last.getOrDefault(key, new Outcome.None());
@@ -28,10 +35,11 @@ public final class LastOutcomes {
     }
 
     /**
-     * Stores a failure. The same step with the same reason continues the failure before it, with its count and its
+     * Stores a failure, without the values of Secrets. The same step with the same reason continues the failure before it, with its count and its
      * time; any other failure starts a new count.
      */
-    public synchronized Outcome.Failed failed(ResourceKey key, Failure failure, Instant now) {
+    public synchronized Outcome.Failed failed(ResourceKey key, Failure original, Instant now) {
+        Failure failure = original.conceal(secrets.apply(key));
         Instant since = now;
         int times = 1;
         if (last.get(key) instanceof Outcome.Failed before

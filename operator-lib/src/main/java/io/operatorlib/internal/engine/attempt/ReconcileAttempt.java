@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.attempt;
 import com.google.gson.JsonObject;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
@@ -45,6 +46,7 @@ public final class ReconcileAttempt {
     private final Duration limit;
     private final Scheduler scheduler;
     private final Tracing.Trace trace;
+    private final SeenSecrets secrets;
     private final long began;
     private final Map<ObjectRef, Optional<JsonObject>> written = new LinkedHashMap<>();
     private Optional<ObjectRef> unseen = Optional.empty();
@@ -72,12 +74,18 @@ public final class ReconcileAttempt {
      * @param trace receives the steps of the attempt
      */
     public ReconcileAttempt(
-            ResourceKey key, Supplier<Duration> leadership, Duration limit, Scheduler scheduler, Tracing.Trace trace) {
+            ResourceKey key,
+            Supplier<Duration> leadership,
+            Duration limit,
+            Scheduler scheduler,
+            Tracing.Trace trace,
+            SeenSecrets secrets) {
         this.key = key;
         this.leadership = leadership;
         this.limit = limit;
         this.scheduler = scheduler;
         this.trace = trace;
+        this.secrets = secrets;
         this.began = scheduler.nanoTime();
         this.allowed = limit;
         this.end = began + limit.toNanos();
@@ -87,16 +95,22 @@ public final class ReconcileAttempt {
         return key;
     }
 
+    /** The Secrets that the resource has seen, also before this attempt. */
+    public SeenSecrets secrets() {
+        return secrets;
+    }
+
     public long began() {
         return began;
     }
 
     /** Notes the step that begins, for status, log and trace. */
     public void begin(StepName nextStep) {
+        StepName concealed = nextStep.conceal(secrets::conceal);
         synchronized (this) {
-            step = nextStep;
+            step = concealed;
         }
-        String text = nextStep.text();
+        String text = concealed.text();
         trace.part(text);
         announce(text);
     }
@@ -256,6 +270,7 @@ public final class ReconcileAttempt {
         trace.end(
                 how.word(),
                 failure.map(why -> why.step() + ": " + why.reason() + ": " + why.message())
+                        .map(secrets::conceal)
                         .orElse(""));
     }
 

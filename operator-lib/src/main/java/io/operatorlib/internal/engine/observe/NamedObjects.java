@@ -12,6 +12,7 @@ import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.log.Loggers;
@@ -92,7 +93,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
     }
 
     @Override
-    public List<V> of(Resource<S, T> resource, StoredObject stored) {
+    public List<V> of(Resource<S, T> resource, StoredObject stored, SeenSecrets secrets) {
         Caches.KindCache cache = caches.of(selector);
         var found = new ArrayList<V>();
         for (ResourceKey key : keys(resource)) {
@@ -113,7 +114,10 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
             if (!whole.equals(cached) && !index.isTarget(key)) {
                 cache.release(key); // the resource has changed during the request
             }
-            whole.ifPresent(object -> found.add(read(object)));
+            whole.ifPresent(object -> {
+                secrets.add(selector, object);
+                found.add(read(object));
+            });
         }
         return found;
     }

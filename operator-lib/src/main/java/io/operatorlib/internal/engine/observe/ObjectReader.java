@@ -9,6 +9,8 @@ import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.engine.concealment.SecretProjection;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
@@ -84,9 +86,11 @@ record ObjectReader(Codec codec) {
 
     /** What the cache keeps of each selected object. */
     <C extends KubernetesObject, V> Projection projection(Selection<C, V> selection) {
-        return WatchSelector.isWhole(selection)
-                ? Projection.whole()
-                : json -> codec.encode(Objects.requireNonNull(
-                        selection.projection().apply(ObjectCodec.decode(codec, selection, json)), "it returned null"));
+        if (WatchSelector.isWhole(selection)) {
+            return Projection.whole();
+        }
+        Projection ofAuthor = json -> codec.encode(Objects.requireNonNull(
+                selection.projection().apply(ObjectCodec.decode(codec, selection, json)), "it returned null"));
+        return SeenSecrets.isSecret(KindRef.of(selection)) ? new SecretProjection(ofAuthor) : ofAuthor;
     }
 }

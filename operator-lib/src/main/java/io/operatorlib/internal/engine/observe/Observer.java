@@ -1,5 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.CustomObject;
@@ -24,6 +26,8 @@ import io.operatorlib.internal.declarations.Lookup;
 import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
+import io.operatorlib.internal.engine.concealment.SecretValues;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.KindRef;
@@ -37,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,6 +60,8 @@ public final class Observer<S, T> {
     private final IncompleteReads incompleteReads;
     private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
     private final Map<Class<?>, ReadObjects> reads = new LinkedHashMap<>();
+    private final Map<ResourceKey, SeenSecrets> seenSecrets = new ConcurrentHashMap<>();
+    private final Interner<SecretValues> secretValues = Interners.newWeakInterner();
 
     /** @param client reads the objects that resources name */
     public Observer(
@@ -99,11 +106,12 @@ public final class Observer<S, T> {
         return selected(key).map(stored -> {
             JsonObject object = stored.json();
             var children = new ArrayList<Children<?>>();
-            var seen = buildObservation(stored, () -> object, lastOutcome, states, children::add);
+            SeenSecrets values = secretsSeenBy(key);
+            var seen = buildObservation(stored, () -> object, lastOutcome, states, children::add, values);
             Gaps missing = addUnreadableStatuses(gaps, seen.build(), object);
             missing.all().forEach(seen::unknown);
             more.accept(seen);
-            lookUp(seen);
+            lookUp(seen, values);
             return new Snapshot<>(object, seen.build(), children, missing);
         });
     }
@@ -139,11 +147,23 @@ public final class Observer<S, T> {
         }
     }
 
+    /** The Secrets that a resource has seen. A call keeps the result until it ends, because the resource may be deleted meanwhile. */
+    public SeenSecrets secretsSeenBy(ResourceKey resource) {
+        return seenSecrets.computeIfAbsent(resource, key -> new SeenSecrets(key, secretValues));
+    }
+
+    /** Drops what {@link #secretsSeenBy} returns, unless the resource is still in the cache. */
+    public void forgetSecretsIfGone(ResourceKey resource) {
+        if (caches.of(primary()).get(resource).isEmpty()) {
+            seenSecrets.remove(resource);
+        }
+    }
+
     public IncompleteReads incompleteReads() {
         return incompleteReads;
     }
 
-    private void lookUp(Observed.Builder<S, T> builder) {
+    private void lookUp(Observed.Builder<S, T> builder, SeenSecrets values) {
         if (controller.lookups().isEmpty()) {
             return;
         }
@@ -152,8 +172,11 @@ public final class Observer<S, T> {
             String namespace = lookup.kind().namespaced() ? cached.meta().namespace() : "";
             for (String name : findNames(lookup, cached)) {
                 client.find(lookup.kind(), new ResourceKey(namespace, name))
-                        .ifPresent(json ->
-                                builder.lookedUp(reader.object(Selection.of(lookup.type()), StoredObject.of(json))));
+                        .map(StoredObject::of)
+                        .ifPresent(found -> {
+                            values.add(lookup.kind(), found);
+                            builder.lookedUp(reader.object(Selection.of(lookup.type()), found));
+                        });
             }
         }
     }
@@ -195,8 +218,8 @@ public final class Observer<S, T> {
     }
 
     /** Like {@link #observe}, for a reader that writes nothing and so does not need the resource as JSON. */
-    public Observed<S, T> read(StoredObject resource, Outcome lastOutcome, ExternalStates states) {
-        return buildObservation(resource, resource::json, lastOutcome, states, Observer::decodeAll)
+    public Observed<S, T> read(StoredObject resource, Outcome lastOutcome, ExternalStates states, SeenSecrets values) {
+        return buildObservation(resource, resource::json, lastOutcome, states, Observer::decodeAll, values)
                 .build();
     }
 
@@ -239,7 +262,7 @@ public final class Observer<S, T> {
     }
 
     /** Reads external state, or objects that the resource names. */
-    public Polled poll(DeclaredPoll<S, T> poll, Observed<S, T> seen) throws Exception {
+    public Polled poll(DeclaredPoll<S, T> poll, Observed<S, T> seen, SeenSecrets values) throws Exception {
         if (poll.source() instanceof DeclaredPoll.State<S, T> state) {
             return Polled.answer(state.function().poll(seen));
         }
@@ -250,7 +273,7 @@ public final class Observer<S, T> {
             throw new IllegalArgumentException("external objects are listed by their system");
         }
         ReadObjects objects = Objects.requireNonNull(reads.get(poll.type()), "followReads was called");
-        Polled polled = ReferencedObjects.read(source, seen, objects, reader.codec());
+        Polled polled = ReferencedObjects.read(source, seen, objects, reader.codec(), values);
         if (selected(seen.resource().key()).isEmpty()) {
             objects.asked(seen.resource().key(), Set.of());
         }
@@ -301,15 +324,17 @@ public final class Observer<S, T> {
             Supplier<JsonObject> object,
             Outcome lastOutcome,
             ExternalStates states,
-            Consumer<Children<?>> whole) {
+            Consumer<Children<?>> whole,
+            SeenSecrets values) {
         Kind<S, T> kind = controller.kind();
+        values.add(primary(), stored);
         Resource<S, T> resource = reader.resource(kind, stored, object);
         var builder = Observed.of(kind, resource)
                 .lastOutcome(lastOutcome)
                 .now(scheduler.now())
                 .nonce(scheduler.random().nextLong());
-        controller.owned().forEach(selection -> addOwned(builder, selection, stored, whole));
-        watched.forEach(objects -> addWatched(builder, objects, resource, stored));
+        controller.owned().forEach(selection -> addOwned(builder, selection, stored, whole, values));
+        watched.forEach(objects -> addWatched(builder, objects, resource, stored, values));
         controller
                 .polls()
                 .forEach(observed -> addExternalState(builder, observed.type(), states.of(stored, observed.type())));
@@ -320,7 +345,8 @@ public final class Observer<S, T> {
             Observed.Builder<S, T> builder,
             Selection<C, V> selection,
             StoredObject owner,
-            Consumer<Children<?>> whole) {
+            Consumer<Children<?>> whole,
+            SeenSecrets values) {
         Caches.KindCache cache = caches.of(WatchSelector.of(selection));
         List<StoredObject> stored = cache.ownedBy(owner.key(), owner.uid()).stream()
                 .flatMap(child -> cache.withContent(child).stream())
@@ -328,6 +354,7 @@ public final class Observer<S, T> {
                 .toList();
         if (UnownedSecrets.isSecret(cache.selector().kind())) {
             stored = secrets.addTo(stored, cache, builder.build());
+            stored.forEach(secret -> values.add(cache.selector(), secret));
         }
         var children = new Children<V>(stored, child -> reader.object(selection, child));
         // only a class of the user's can fail to fit, and that is reported whether or not the child is read
@@ -370,9 +397,10 @@ public final class Observer<S, T> {
             Observed.Builder<S, T> builder,
             RelatedObjects<S, T, C, V> objects,
             Resource<S, T> resource,
-            StoredObject stored) {
+            StoredObject stored,
+            SeenSecrets values) {
         Selection<C, V> selection = objects.selection();
-        List<V> concerning = objects.of(resource, stored);
+        List<V> concerning = objects.of(resource, stored, values);
         wholeKind(selection)
                 .ifPresentOrElse(
                         kind -> builder.watched(kind, Observer.<C>same(concerning)),

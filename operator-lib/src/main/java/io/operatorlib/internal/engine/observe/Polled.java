@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.observe;
 
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,13 @@ public record Polled(ExternalState<?> state, @Nullable Cause cause) {
         return new Polled(
                 ExternalState.unknown(why.getMessage() == null ? why.toString() : why.getMessage()),
                 new Cause(type, why));
+    }
+
+    /** The same state with a reason that shows no value of a Secret. The exception stays as it is, for the author's code. */
+    public Polled conceal(SeenSecrets secrets) {
+        return state instanceof ExternalState.Unknown<?> unknown
+                ? new Polled(new ExternalState.Unknown<>(secrets.conceal(unknown.reason()), unknown.pending()), cause)
+                : this;
     }
 
     public boolean isKnown() {

@@ -8,6 +8,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredPoll;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.ObjectCodec;
@@ -34,7 +35,11 @@ public final class ReferencedObjects {
 
     /** Reads the objects that a resource names. */
     static <S, T, O extends KubernetesObject> Polled read(
-            DeclaredPoll.Reads<S, T, O> reads, Observed<S, T> seen, ReadObjects objects, Codec codec)
+            DeclaredPoll.Reads<S, T, O> reads,
+            Observed<S, T> seen,
+            ReadObjects objects,
+            Codec codec,
+            SeenSecrets secrets)
             throws InterruptedException {
         var failure = new AtomicReference<>(Cause.Type.SOURCE_FAILED); // what an exception means after the last request
         ResourceKey resource = seen.resource().key();
@@ -44,6 +49,7 @@ public final class ReferencedObjects {
                 ResourceKey key = objects.key(resource, name);
                 asked.add(key);
                 Optional<JsonObject> found = find(() -> objects.find(resource, key), failure);
+                found.ifPresent(json -> secrets.add(reads.kind(), key, json));
                 return found.map(json -> ObjectCodec.decode(codec, reads.selection(), json));
             }));
         } catch (InterruptedException e) {

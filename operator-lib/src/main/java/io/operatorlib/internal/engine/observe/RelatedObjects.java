@@ -7,6 +7,7 @@ import io.operatorlib.Selection;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -21,9 +22,10 @@ public sealed interface RelatedObjects<S, T, C extends KubernetesObject, V> perm
     /**
      * The objects that concern a resource, ordered by key. May send a request for an object whose content was not kept.
      *
+     * @param secrets gets each Secret before a function of the controller does
      * @throws UndecodableException if one of them cannot be read, or a function of the controller throws
      */
-    List<V> of(Resource<S, T> resource, StoredObject stored);
+    List<V> of(Resource<S, T> resource, StoredObject stored, SeenSecrets secrets);
 
     /** The objects that are known to concern a resource. Unlike {@link #of}, it decodes nothing and sends no request. */
     Collection<ResourceKey> listKnown(ResourceKey resource);

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import io.operatorlib.internal.engine.concealment.SecretValues;
 import io.operatorlib.internal.json.CodecException;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,13 @@ public final class UndecodableException extends RuntimeException {
         super(subject + detail, why);
         this.subject = subject;
         this.reason = reason;
+    }
+
+    /** The same failure without the values of the Secret on which a function has failed. */
+    UndecodableException conceal(SecretValues values) {
+        String detail = String.valueOf(getMessage()).substring(subject.length());
+        String concealed = values.conceal(detail);
+        return concealed.equals(detail) ? this : new UndecodableException(subject, concealed, null, reason);
     }
 
     /** The beginning of the message, which is the same for each such failure of the object. */

@@ -6,6 +6,7 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -39,7 +40,7 @@ public final class UnownedSecrets {
     }
 
     public static boolean isSecret(KindRef kind) {
-        return kind.group().isEmpty() && kind.kind().equals("Secret");
+        return SeenSecrets.isSecret(kind);
     }
 
     /** The selections of Secrets that a controller owns. */

@@ -12,6 +12,8 @@ import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.Contents;
 import io.operatorlib.internal.engine.caches.Interest;
+import io.operatorlib.internal.engine.concealment.SecretValues;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.observe.UnreadableObject.Sign;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
@@ -112,7 +114,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
     }
 
     @Override
-    public List<V> of(Resource<S, T> resource, StoredObject stored) {
+    public List<V> of(Resource<S, T> resource, StoredObject stored, SeenSecrets secrets) {
         Caches.KindCache cache = caches.of(selector);
         List<ResourceKey> keys =
                 answers == null ? mappings.sources(resource.key()) : answers.candidates(resource, stored);
@@ -124,6 +126,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
             if (answers != null && !whole.equals(cached)) {
                 answers.releaseIfUnused(key); // the resource may have changed during the request
             }
+            whole.ifPresent(object -> secrets.add(selector, object));
             Optional<V> value = whole.map(this::read);
             if (value.isPresent() && (answers == null || test(resource, value.get(), key))) {
                 found.add(value.get());
@@ -205,8 +208,10 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
             affected.addAll(index(change));
             before = unreadable.remove(key);
         } catch (UndecodableException e) {
-            LOG.error("a watched object cannot be decoded problem=\"{}\"", e.getMessage());
-            before = unreadable.put(key, new UnreadableObject(Objects.requireNonNull(change.after()), e, mapped()));
+            StoredObject after = Objects.requireNonNull(change.after());
+            UndecodableException problem = e.conceal(SecretValues.of(selector, after));
+            LOG.error("a watched object cannot be decoded problem=\"{}\"", problem.getMessage());
+            before = unreadable.put(key, new UnreadableObject(after, problem, mapped()));
         }
         var doubtful =
                 Stream.of(before, unreadable.get(key)).filter(Objects::nonNull).toList();

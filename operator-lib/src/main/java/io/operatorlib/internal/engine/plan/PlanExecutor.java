@@ -17,6 +17,7 @@ import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.records.InheritedValues;
+import io.operatorlib.internal.engine.secrets.PlannedSecrets;
 import io.operatorlib.internal.engine.steps.StepRunner;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.steps.Step;
@@ -157,6 +158,8 @@ public final class PlanExecutor<S, T> {
 
     private Executed carryOut(PlanRun<S, T> run) throws InterruptedException {
         Meta resource = run.from().meta();
+        PlannedSecrets.conceal(
+                run.attempt(), run.tree().singles(), run.objects().targets());
         services.pruner().announce(run.plan(), run.tree(), resource);
         if (passes(run, StepName.PLAN, () -> ConflictingSteps.check(run))
                 && passes(run, MEMORY, () -> checkRecords(run))

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.polls;
 
+import com.google.common.base.Throwables;
 import com.google.gson.JsonObject;
 import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
@@ -10,6 +11,7 @@ import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.attempt.LastOutcomes;
 import io.operatorlib.internal.engine.attempt.StepListener;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.engine.observe.ReferencedObjects;
@@ -22,6 +24,7 @@ import io.operatorlib.internal.engine.polls.ExternalStateTable.Slot;
 import io.operatorlib.internal.engine.systems.ManagedKind;
 import io.operatorlib.internal.engine.systems.ManagedSystems;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.log.LogScope;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.Shares;
@@ -441,6 +444,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                                 && shown(resource, type).isPending());
     }
 
+    @SuppressWarnings("try") // the scope is only closed
     private void pollIfItFits(Poll poll, StoredObject resource) {
         long bytes = observer.estimateMemory(resource, TREES_OF_POLL);
         if (!largePolls.tryBegin(Map.entry(this, poll.slot), bytes, scheduler.nanoTime())) {
@@ -448,26 +452,29 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             return;
         }
         poll.memory = bytes;
-        try {
-            poll(poll, resource);
+        SeenSecrets secrets = observer.secretsSeenBy(resource.key());
+        try (var unused = LogScope.open(secrets::conceal)) {
+            poll(poll, resource, secrets);
         } finally {
+            observer.forgetSecretsIfGone(resource.key());
             largePolls.end(bytes);
         }
     }
 
-    private void poll(Poll poll, StoredObject resource) {
+    private void poll(Poll poll, StoredObject resource, SeenSecrets secrets) {
         Slot slot = poll.slot;
         var declared = declarationOf(poll);
         poll.spec = resource.specFingerprint();
         @Nullable Observed<S, T> seen = null;
         Polled state;
         try {
-            seen = observer.read(resource, outcomes.of(slot.key()), this::shown);
+            seen = observer.read(resource, outcomes.of(slot.key()), this::shown, secrets);
             poll.memory =
                     observer.estimateMemory(resource, TREES_OF_POLL); // the observation may have found more objects
             Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
-            Optional<Polled> result =
-                    kind.isPresent() ? list(poll, kind.get(), seen) : Optional.of(observer.poll(declared, seen));
+            Optional<Polled> result = kind.isPresent()
+                    ? list(poll, kind.get(), seen)
+                    : Optional.of(observer.poll(declared, seen, secrets));
             if (result.isEmpty()) {
                 return;
             }
@@ -477,7 +484,15 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             state = Polled.failed("interrupted", Cause.Type.SOURCE_FAILED);
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             state = Polled.failed(Cause.Type.SOURCE_FAILED, e);
+        } catch (Error e) {
+            String trace = Throwables.getStackTraceAsString(e);
+            if (secrets.conceal(trace).equals(trace)) {
+                throw e;
+            }
+            state = Polled.failed(
+                    Cause.Type.SOURCE_FAILED, e); // the death of the thread would be logged with the value
         }
+        state = state.conceal(secrets);
         Polled substitute = poll.substitute;
         if (state.isError() && substitute != null) {
             LOG.warn(

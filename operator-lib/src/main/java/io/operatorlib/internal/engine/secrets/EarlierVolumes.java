@@ -66,7 +66,7 @@ import org.slf4j.Logger;
  * that the workload mounts → refuse if the operator or a StatefulSet made one of them before the resource existed.
  *
  * <p><b>Limits.</b> A claim that a user has supplied may be empty, and the permission to get claims is optional. Both cases
- * cause a warning instead.
+ * cause a warning in the log instead.
  */
 final class EarlierVolumes {
     /** On a Secret: the UID of the resource for which its values were drawn. */
@@ -275,12 +275,7 @@ final class EarlierVolumes {
             return;
         }
         if (!hasSuppliedValues(secret)) {
-            check(
-                    attempt,
-                    secret,
-                    workload,
-                    from,
-                    generatedFor.equals(from.meta().uid()) ? from.object() : live);
+            check(secret, workload, from, generatedFor.equals(from.meta().uid()) ? from.object() : live);
         }
         admitted.addAll(claims);
         if (admitted.size() > MOST_ADMITTED) {
@@ -327,13 +322,12 @@ final class EarlierVolumes {
     }
 
     /** Throws {@link StepRefusedException} if the workload would start with new values of the Secret on an earlier volume. */
-    void check(ReconcileAttempt attempt, ObjectRef secret, Workload workload, Snapshot<?, ?> from) {
-        check(attempt, secret, workload, from, from.object());
+    void check(ObjectRef secret, Workload workload, Snapshot<?, ?> from) {
+        check(secret, workload, from, from.object());
     }
 
     /** @param since the object before whose creation a claim counts as earlier */
-    private void check(
-            ReconcileAttempt attempt, ObjectRef secret, Workload workload, Snapshot<?, ?> from, JsonObject since) {
+    private void check(ObjectRef secret, Workload workload, Snapshot<?, ?> from, JsonObject since) {
         Meta resource = from.meta();
         if (!mayBeNew(workload, resource)
                 || Json.text(from.object(), "metadata", "annotations", ACCEPT).equals(resource.uid())) {
@@ -352,16 +346,16 @@ final class EarlierVolumes {
             boolean mayGetAll = mayGetClaim(namespace, "");
             for (String name : workload.claims()) {
                 if (!mayGetAll && !mayGetClaim(namespace, name)) {
-                    warn(attempt, secret, unchecked);
+                    warn(secret, unchecked);
                     return;
                 }
-                checkClaim(attempt, secret, workload, name, from, since);
+                checkClaim(secret, workload, name, from, since);
             }
         } catch (ApiException e) {
             if (e.code() != 403) {
                 throw e;
             }
-            warn(attempt, secret, unchecked);
+            warn(secret, unchecked);
         }
     }
 
@@ -372,13 +366,7 @@ final class EarlierVolumes {
         return AccessCheck.isGranted(writer.client(), permission, namespace);
     }
 
-    private void checkClaim(
-            ReconcileAttempt attempt,
-            ObjectRef secret,
-            Workload workload,
-            String name,
-            Snapshot<?, ?> from,
-            JsonObject since) {
+    private void checkClaim(ObjectRef secret, Workload workload, String name, Snapshot<?, ?> from, JsonObject since) {
         JsonObject claim = writer.client()
                 .find(CLAIMS, new ResourceKey(workload.key().namespace(), name))
                 .orElse(null);
@@ -403,13 +391,10 @@ final class EarlierVolumes {
                             + ": restore that Secret, delete the claim, or accept new values by annotating this resource with "
                             + ACCEPT + "=" + from.meta().uid());
         }
-        warn(attempt, secret, "the PersistentVolumeClaim " + name + " is older than this resource");
+        warn(secret, "the PersistentVolumeClaim " + name + " is older than this resource");
     }
 
-    static void warn(ReconcileAttempt attempt, ObjectRef secret, String doubt) {
+    private static void warn(ObjectRef secret, String doubt) {
         LOG.warn("new values may not match existing data object={} problem=\"{}\"", secret, doubt);
-        attempt.warn(
-                "VolumesNotChecked",
-                secret + " has new values, and " + doubt + ". If existing data needs the former values, restore them");
     }
 }

@@ -120,15 +120,14 @@ public final class SecretGenerator<S, T> {
                 if (live.isPresent()) {
                     volumes.checkFirstUse(attempt, target, live.get(), workload, from);
                 } else if (!known) {
-                    volumes.check(attempt, target, workload, from);
+                    volumes.check(target, workload, from);
                 }
             }
         }
     }
 
     /**
-     * Warns of new values in place of a Secret that a workload uses with its claims, unless the plan still names or deletes that one.
-     * They are refused for a retained Secret, whose author has stated that it belongs with the data.
+     * Refuses new values in place of a Secret that a workload uses with its claims, unless the plan still names or deletes that one.
      */
     private void checkRename(
             ReconcileAttempt attempt,
@@ -162,15 +161,12 @@ public final class SecretGenerator<S, T> {
                         .orElse(true)) {
             return;
         }
-        String doubt = "the volumes of " + workload.key().name() + " may need the values of " + former.get();
-        if (plannedFor(secret.key(), plan, from.meta()).stream().anyMatch(GeneratedSecret::isRetained)) {
-            throw new StepRefusedException(
-                    StepRefusedException.SECRET_LOST,
-                    doubt + ": copy them into " + secret + ", go back to the former name, or remove the annotation "
-                            + Remembered.annotation(keys.memoryOf(former.get(), from))
-                            + " from this resource to accept new values");
-        }
-        EarlierVolumes.warn(attempt, secret, doubt);
+        throw new StepRefusedException(
+                StepRefusedException.SECRET_LOST,
+                "the volumes of " + workload.key().name() + " may need the values of " + former.get()
+                        + ": copy them into " + secret + ", go back to the former name, or remove the annotation "
+                        + Remembered.annotation(keys.memoryOf(former.get(), from))
+                        + " from this resource to accept new values");
     }
 
     /**
@@ -263,6 +259,7 @@ public final class SecretGenerator<S, T> {
                     .or(() -> writer.client().find(target.kind(), target.key()))
                     .orElseGet(JsonObject::new);
 
+            attempt.secrets().add(SECRETS, target.key(), live);
             check(live, known);
 
             boolean rotates = live.isEmpty() && attempt.hasWritten(target);
@@ -364,7 +361,7 @@ public final class SecretGenerator<S, T> {
             }
             if (missing.equals(secret.keys()) || !Collections.disjoint(missing, SecretDocument.generatedKeys(live))) {
                 users().forEach(workload -> checkRename(attempt, target, workload, plan, from));
-                users().forEach(workload -> volumes.check(attempt, target, workload, from));
+                users().forEach(workload -> volumes.check(target, workload, from));
             }
         }
 
@@ -528,6 +525,7 @@ public final class SecretGenerator<S, T> {
                 SecretDocument.put(
                         into, "data", key, Base64.getEncoder().encodeToString(secret.draw(key, random.get())));
             }
+            attempt.secrets().add(SECRETS, target.key(), into);
         }
 
         private void warnOnce(String problem) {

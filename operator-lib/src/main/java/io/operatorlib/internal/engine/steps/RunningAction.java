@@ -89,8 +89,14 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         return find(Selection.of(kind), key);
     }
 
+    private JsonObject see(KindRef kind, JsonObject object) {
+        attempt.secrets().add(kind, Json.key(object), object);
+        return object;
+    }
+
     private <O extends KubernetesObject> Optional<O> find(Selection<O, O> all, ResourceKey key) {
         return send(() -> writer.client().findIfServed(KindRef.of(all), key))
+                .map(json -> see(KindRef.of(all), json))
                 .map(json -> ObjectCodec.decode(codec, all, json));
     }
 
@@ -98,8 +104,9 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
     public <O extends KubernetesObject, V> List<V> list(Selection<O, V> selection, String namespace) {
         return send(() -> {
             var found = new ArrayList<V>();
-            Consumer<JsonObject> add =
-                    json -> found.add(selection.projection().apply(ObjectCodec.decode(codec, selection, json)));
+            Consumer<JsonObject> add = json -> found.add(selection
+                    .projection()
+                    .apply(ObjectCodec.decode(codec, selection, see(KindRef.of(selection), json))));
             writer.client().list(WatchSelector.of(selection).query(namespace), add);
             return List.copyOf(found);
         });
@@ -111,6 +118,7 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         ObjectRef target = target(object, json);
         OwnAnnotations.removeCopies(json, resource);
         Owners.checkScope(target, json, resource);
+        attempt.secrets().add(target.kind(), target.key(), json);
         return ObjectCodec.decodeLike(codec, object, send(() -> {
             writer.complete(attempt, object, target, json, Optional.empty());
             return writer.create(attempt, target, json);
@@ -126,8 +134,10 @@ final class RunningAction implements ActionContext, ActionClient, AutoCloseable 
         metadata.addProperty("resourceVersion", Json.resourceVersion(json));
         metadata.addProperty("uid", Json.uid(json));
         patch.add("metadata", metadata);
+        ObjectRef target = target(object, json);
+        attempt.secrets().add(target.kind(), target.key(), patch);
         return ObjectCodec.decodeLike(
-                codec, object, send(() -> writer.mergePatch(attempt, target(object, json), patch)));
+                codec, object, see(target.kind(), send(() -> writer.mergePatch(attempt, target, patch))));
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the calls for one kind of external objects of a running controller.
  *
- * <p><b>Guarantees.</b> Each call has waited for its turn, and a write has checked the leadership afterwards. No exception carries the
- * password or the credentials of its call. A listing begins no earlier than the system's delay after the resource's last write, or after this process
+ * <p><b>Guarantees.</b> Each call has waited for its turn, and a write has checked the leadership afterwards. A listing begins no earlier than the system's delay after the resource's last write, or after this process
  * has first met the resource, since a former leader may just have written.
  */
 public final class ManagedKind<S, T, D> {
@@ -217,8 +217,6 @@ public final class ManagedKind<S, T, D> {
         } catch (Exception e) {
             timedOut = call.hasTimedOut(e);
             throw call.fail(e);
-        } catch (Error e) {
-            throw call.checkConcealed(e);
         } finally {
             replaceLoad(seen.meta().key(), new Load(findServer(seen), call.requests()));
             if (!isOverdue.getAsBoolean()) {
@@ -252,11 +250,9 @@ public final class ManagedKind<S, T, D> {
             write.call(client, call);
         } catch (Exception e) {
             throw call.fail(e);
-        } catch (StackOverflowError | AssertionError | LinkageError e) {
+        } catch (StackOverflowError | AssertionError | LinkageError | ServiceConfigurationError e) {
             // such as a class of the driver that is missing
             throw call.fail(new IllegalStateException(e.toString(), e));
-        } catch (Error e) {
-            throw call.checkConcealed(e);
         } finally {
             lastWrites.put(seen.meta().key(), scheduler.nanoTime());
         }
@@ -328,6 +324,7 @@ public final class ManagedKind<S, T, D> {
         Optional<NeededSecret> credentials = findSecretName(seen)
                 .map(name -> NeededSecret.find(seen, name)
                         .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
+        password.ifPresent(value -> observer.secretsSeenBy(seen.meta().key()).addPassword(value));
         var call = new RunningCall(
                 owner, seen.spec(), credentials, password, pacer, scheduler, findServer(seen), remaining, queued);
         call.awaitTurn();

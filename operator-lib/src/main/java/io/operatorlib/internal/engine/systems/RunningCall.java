@@ -1,7 +1,6 @@
 package io.operatorlib.internal.engine.systems;
 
 import com.google.common.base.Throwables;
-import com.google.gson.JsonPrimitive;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.RetryAfterException;
@@ -10,18 +9,12 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.Scheduler;
 import java.net.SocketTimeoutException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** One call of a client. Its first request waits for its turn before the client is called. */
 final class RunningCall implements ExternalCall {
@@ -29,10 +22,6 @@ final class RunningCall implements ExternalCall {
 
     private static final String MISSING = "CredentialsMissing";
 
-    /** A shorter value, such as a flag, would be found in every message. */
-    private static final int SHORTEST_SECRET = 4;
-
-    private final List<String> secrets = new ArrayList<>();
     private final String owner;
     private final Object spec;
     private final Optional<NeededSecret> credentials;
@@ -66,7 +55,6 @@ final class RunningCall implements ExternalCall {
         this.scheduler = scheduler;
         this.server = server;
         this.remaining = remaining;
-        password.ifPresent(this::conceal);
     }
 
     @Override
@@ -83,48 +71,14 @@ final class RunningCall implements ExternalCall {
     public String credential(String key) {
         NeededSecret secret = credentials.orElseThrow(
                 () -> refuse("the resource has no Secret with credentials: see ExternalSystem.credentials"));
-        String value = secret.read(key)
+        return secret.read(key)
                 .orElseThrow(() -> refuse("the Secret " + secret.name() + " has no key " + key + ": add it"));
-        if (value.length() >= SHORTEST_SECRET) {
-            conceal(value);
-        }
-        return value;
     }
 
-    /** An error may repeat a value as the request has encoded it, in a URL or in JSON. */
-    private void conceal(String value) {
-        String bare = value.isBlank() ? value : value.strip();
-        String inForm = URLEncoder.encode(bare, StandardCharsets.UTF_8);
-        String inJson = new JsonPrimitive(bare).toString();
-        secrets.addAll(List.of(bare, inForm, inForm.replace("+", "%20"), inJson.substring(1, inJson.length() - 1)));
-    }
-
-    /** Takes note of what the client has thrown, and returns it without secrets: many systems repeat the request in their error. */
+    /** Takes note of what the client has thrown, and returns it. */
     Exception fail(Exception e) {
         if (e instanceof RetryAfterException asked) {
             pacer.pause(server, asked.retryAfter());
-        }
-        String reason = e instanceof ActionRejectedException rejected
-                ? rejected.reason()
-                : e.getClass().getSimpleName();
-        boolean reveals = Throwables.getCausalChain(e).stream()
-                .flatMap(cause -> Stream.concat(Stream.of(cause), Stream.of(cause.getSuppressed())))
-                .anyMatch(cause -> secrets.stream().anyMatch(String.valueOf(cause.getMessage())::contains));
-        if (!reveals || reason.equals(MISSING)) {
-            return e;
-        }
-        String message = String.valueOf(e.getMessage());
-        secrets.sort(Comparator.comparing(String::length).reversed()); // one may contain another
-        for (String secret : secrets) {
-            message = message.replace(secret, "***");
-        }
-        return new ActionRejectedException(reason, message);
-    }
-
-    /** Returns the error if it has no secret in its message, and otherwise throws an exception without the secret. */
-    Error checkConcealed(Error e) {
-        if (fail(new IllegalStateException(e.toString(), e)) instanceof ActionRejectedException concealed) {
-            throw concealed;
         }
         return e;
     }

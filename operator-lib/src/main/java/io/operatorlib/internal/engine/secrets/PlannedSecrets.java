@@ -1,0 +1,41 @@
+package io.operatorlib.internal.engine.secrets;
+
+import io.kubernetes.client.common.KubernetesObject;
+import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
+import io.operatorlib.internal.engine.objects.StepTargets;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectCodec;
+import io.operatorlib.internal.steps.Step;
+import java.util.List;
+
+/** Finds the values that a plan writes into Secrets, before its first step: an earlier step may already send them to a system. */
+public final class PlannedSecrets {
+    private PlannedSecrets() {}
+
+    /** Adds the values of these single steps to those that the attempt conceals. */
+    public static void conceal(ReconcileAttempt attempt, List<Step> plan, StepTargets targets) {
+        for (Step step : plan) {
+            targets.kindOf(step).filter(SeenSecrets::isSecret).ifPresent(kind -> add(attempt, kind, step));
+        }
+    }
+
+    private static void add(ReconcileAttempt attempt, KindRef kind, Step step) {
+        try {
+            if (step instanceof Step.Patch patch) {
+                attempt.secrets().add(kind, patch.target().key(), Codec.SHARED.encodePatch(patch.patch()));
+            } else if (step instanceof Step.OnBuilt built) {
+                KubernetesObject secret = built.object();
+                var key = new ResourceKey(
+                        attempt.key().namespace(),
+                        String.valueOf(secret.getMetadata().getName()));
+                attempt.secrets().add(kind, key, ObjectCodec.encode(Codec.SHARED, secret));
+            }
+        } catch (CodecException e) {
+            // the step fails in the same way when its turn comes, and reports that
+        }
+    }
+}

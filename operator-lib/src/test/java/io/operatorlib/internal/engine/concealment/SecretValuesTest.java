@@ -1,0 +1,61 @@
+package io.operatorlib.internal.engine.concealment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SecretValuesTest {
+    private static SecretValues of(String key, String value) {
+        var data = new JsonObject();
+        data.addProperty(key, value);
+        return SecretValues.of(Json.with(new JsonObject(), "stringData", data));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            password   | admin                          | admin is no administrator     | *** is no administrator
+            PGPASSWORD | hunter2                        | -p hunter2                    | -p ***
+            password   | abc                            | abc                           | abc
+            useToken   | true                           | true                          | true
+            username   | shop-admin                     | shop-admin is unknown         | shop-admin is unknown
+            DB_HOST    | db.example.com                 | db.example.com is down        | db.example.com is down
+            dbUser     | shop-admin                     | shop-admin                    | shop-admin
+            superuser  | correct-horse                  | xcorrect-horsex               | x***x
+            sslmode    | require                        | require                       | require
+            endpoint   | https://me:hunter2@db          | at https://me:hunter2@db      | at https://me:***@db
+            url        | jdbc:x://db?password=hunter2&a | hunter2 is wrong              | *** is wrong
+            token      | open sesame!                   | ?a=open+sesame%21             | ?a=***
+            token      | open sesame!                   | /open%20sesame%21             | /***
+            token      | open sesame!                   | b3BlbiBzZXNhbWUh              | ***
+            """)
+    void aValueIsConcealedUnlessItIsShortOrPublic(String key, String value, String message, String shown) {
+        assertThat(of(key, value).conceal(message)).isEqualTo(shown);
+    }
+
+    @Test
+    void aValueFromAFileIsFoundWithoutItsLineBreakAndInJson() {
+        assertThat(of("password", "say \"yes\"\n").conceal("{\"p\":\"say \\\"yes\\\"\"}"))
+                .isEqualTo("{\"p\":\"***\"}");
+    }
+
+    @Test
+    void oneLineOfAKeyOrOfAConfigurationFileIsConcealed() {
+        String line = "abcd".repeat(16);
+
+        assertThat(of("tls.key", "-----BEGIN-----\n" + line + "\n-----END-----").conceal("at " + line))
+                .isEqualTo("at ***");
+        assertThat(of("app.yaml", "port: 5432\npassword: hunter2\n").conceal("5432, password: hunter2"))
+                .isEqualTo("5432, password: ***");
+    }
+
+    @Test
+    void valuesThatOverlapLeaveNoPartOfEither() {
+        var secret = Json.parse("{\"stringData\": {\"a\": \"first-shared\", \"b\": \"shared-second\"}}");
+
+        assertThat(SecretValues.of(secret).conceal("(first-shared-second)")).isEqualTo("(***)");
+    }
+}

@@ -1,4 +1,4 @@
-# The operator with its CRDs. The folder base leaves them to the operator.
+# The operator with its namespace. It creates its CRDs itself.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

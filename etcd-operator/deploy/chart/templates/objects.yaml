@@ -8,7 +8,9 @@
 {{- $_ := set .metadata "namespace" $.Release.Namespace }}
 {{- end }}
 {{- if .Values.createNamespace }}
-{{- $objects = prepend $objects (dict "apiVersion" "v1" "kind" "Namespace" "metadata" (dict "name" .Release.Namespace)) }}
+{{- /* The namespace may hold the users' resources, so it outlasts the release. */}}
+{{- $keep := dict "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" "kustomize.toolkit.fluxcd.io/prune" "disabled" "helm.sh/resource-policy" "keep" }}
+{{- $objects = prepend $objects (dict "apiVersion" "v1" "kind" "Namespace" "metadata" (dict "name" .Release.Namespace "annotations" $keep)) }}
 {{- end }}
 
 {{- /* A listed webhook covers the watched namespaces. One for a built-in kind leaves out the operator's own pods. */}}
@@ -56,7 +58,7 @@
 {{- $key := "argocd.argoproj.io/sync-options" }}
 {{- $own := dig "metadata" "annotations" $key "" $object }}
 {{- $given := get ($.Values.annotations | default dict) $key }}
-{{- if and $own $given (hasPrefix "ValidatingAdmissionPolicy" $object.kind) }}
+{{- if and $own $given (or (hasPrefix "ValidatingAdmissionPolicy" $object.kind) (eq $object.kind "Namespace")) }}
 {{- $_ := set $object.metadata.annotations $key (printf "%s,%s" $own $given | splitList "," | uniq | join ",") }}
 {{- end }}
 {{- range $field, $value := pick $.Values "labels" "annotations" }}

@@ -119,7 +119,7 @@
             </goals>
             <configuration>
               <mainClass>${package}.${kind}Operator</mainClass>
-              <commandlineArgs>manifest --skip-crds --output "${project.build.directory}/install.yaml" --image ${image} ${options}</commandlineArgs>
+              <commandlineArgs>manifest --output "${project.build.directory}/install.yaml" --image ${image} ${options}</commandlineArgs>
             </configuration>
           </execution>
           <!-- mvn -q compile exec:java@chart: writes a Helm chart into target/chart -->

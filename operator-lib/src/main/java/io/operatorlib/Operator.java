@@ -234,8 +234,11 @@ public final class Operator {
     }
 
     /**
-     * Everything that installs this operator, in YAML: its CRDs, a ServiceAccount with the roles that it needs, a
+     * Everything that installs this operator, in YAML: a ServiceAccount with the roles that it needs, a
      * Deployment, the Service of its webhooks, and a disruption budget. The same text for the same operator and options.
+     *
+     * <p>It has no CRD, because deleting the manifest would then delete all resources. The operator registers its CRDs, or an administrator
+     * applies the {@link #crdManifests}. Only with {@link ConversionServer#managedElsewhere} does it have them, as the input of an OLM bundle.
      *
      * <pre>{@code
      * operator.installManifest("--image", "registry.example.com/site-operator:1", "--watch", "shop,billing");
@@ -247,11 +250,12 @@ public final class Operator {
      *   <li>{@code --watch NAME,NAME}: the only namespaces to watch; by default the {@link #namespaces}
      *   <li>{@code --replicas NUMBER}: by default two with {@link #leaderElection}, else one
      *   <li>{@code --env NAME=VALUE}: an environment variable; can be repeated
-     *   <li>{@code --skip-crds}: leaves the CRDs to the operator
+     *   <li>{@code --skip-crds}: leaves the CRDs out in that case too
      * </ul>
      *
      * @throws IllegalArgumentException if an option is unknown, or its value cannot be used
-     * @throws IllegalStateException if the operator would not work in a pod, or its {@link Installation} does not fit it
+     * @throws IllegalStateException if the operator would not work in a pod, or its {@link Installation} does not fit it. Without
+     *     {@code --skip-crds}, also if a CRD lacks the {@linkplain Crd#revision annotations against pruning}
      */
     public String installManifest(String... options) {
         return InstallManifest.yaml(parts.definition(), List.of(options));

@@ -102,7 +102,9 @@ class NativeImageNightly {
     void theArchetypesProjectPassesCrashTest(@TempDir Path folder) throws IOException {
         Path example = PROJECT.resolve("example.yaml");
         Files.writeString(
-                folder.resolve("install.yaml"), print(Command.of(WEBSITE, "manifest", "--image=localhost/website:1")));
+                folder.resolve("install.yaml"),
+                print(Command.of(WEBSITE, "manifest", "--image=localhost/website:1")) + "---\n"
+                        + print(Command.of(WEBSITE, "crds")));
 
         System.out.println(
                 Command.of(Checkout.file("tools/crash-test"), WEBSITE, "--install", "install.yaml", "--prove-steps")

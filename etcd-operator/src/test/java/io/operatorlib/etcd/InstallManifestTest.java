@@ -34,8 +34,8 @@ final class InstallManifestTest {
     private static final String UPDATE = "mvn test -Dtest=InstallManifestTest -Dmanifest.write=true";
 
     private static final String INSTALL_HEAD = """
-            # The etcd operator with its namespace and its CRDs, for a first installation: kubectl apply --server-side -f install.yaml
-            # Upgrade and uninstall with base/operator.yaml: deleting the CRDs of this file deletes all etcd clusters.
+            # The etcd operator with its namespace: kubectl apply --server-side -f install.yaml
+            # The operator creates its CRDs, so wait until it is ready before you create an EtcdCluster.
             """;
 
     private static final String OPERATOR_HEAD = """
@@ -70,9 +70,7 @@ final class InstallManifestTest {
             // without the first document, which is the Namespace
             files.put(
                     OPERATOR,
-                    OPERATOR_HEAD
-                            + origin
-                            + operator.installManifest("--skip-crds").split("---\n", 2)[1]);
+                    OPERATOR_HEAD + origin + operator.installManifest().split("---\n", 2)[1]);
             operator.run("chart", chart.toString());
         }
         listFiles(chart).forEach(file -> files.put(CHART.resolve(file), read(chart.resolve(file))));

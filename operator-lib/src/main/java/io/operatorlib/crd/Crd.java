@@ -9,6 +9,7 @@ import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.InstalledSchema;
+import io.operatorlib.internal.schema.KeepAnnotations;
 import io.operatorlib.internal.schema.KindSchema;
 import io.operatorlib.internal.schema.Release;
 import io.operatorlib.internal.yaml.YamlReader;
@@ -20,7 +21,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -458,27 +458,19 @@ public final class Crd {
     private JsonObject derived() {
         JsonObject manifest =
                 settings.given().map(given -> given.copyServing(this::serves)).orElseGet(this::generate);
-        annotate(Json.object(manifest, "metadata"));
+        annotate(manifest);
         settings.conversion().ifPresent(webhook -> Json.object(manifest, "spec").add("conversion", webhook.tree()));
         return manifest;
     }
 
-    private void annotate(JsonObject metadata) {
+    private void annotate(JsonObject manifest) {
+        JsonObject metadata = Json.object(manifest, "metadata");
         JsonObject annotations = Json.object(metadata, "annotations");
         settings.release().ifPresent(of -> annotations.addProperty(Release.ANNOTATION, of.text()));
         if (settings.revision() != SchemaRevision.NONE) {
             annotations.addProperty(SchemaRevision.ANNOTATION, String.valueOf(settings.revision()));
-            // a given manifest may have further options, such as ServerSideApply=true
-            String argo = "argocd.argoproj.io/sync-options";
-            annotations.addProperty(
-                    argo,
-                    Stream.of((Json.text(annotations, argo) + ",Prune=false,Delete=false").split(",", -1))
-                            .map(String::strip)
-                            .filter(option -> !option.isEmpty())
-                            .distinct()
-                            .collect(Collectors.joining(",")));
-            annotations.addProperty("kustomize.toolkit.fluxcd.io/prune", "disabled");
-            annotations.addProperty("helm.sh/resource-policy", "keep");
+            metadata.add("annotations", annotations);
+            KeepAnnotations.addTo(manifest);
         }
         if (settings.acceptedNarrowing() != SchemaRevision.NONE) {
             annotations.addProperty(AcceptedNarrowing.ANNOTATION, String.valueOf(settings.acceptedNarrowing()));

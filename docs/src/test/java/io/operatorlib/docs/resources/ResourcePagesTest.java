@@ -39,7 +39,10 @@ class ResourcePagesTest {
             "PostgresCluster", "postgres-operator/configuration.md");
 
     static Stream<CustomResource> resources() throws IOException {
-        var all = new ArrayList<>(CustomResource.in(Checkout.file("etcd-operator/deploy/install.yaml")));
+        var all = new ArrayList<CustomResource>();
+        for (String plural : new String[] {"etcdclusters", "etcdbackups", "etcdrestores"}) {
+            all.addAll(CustomResource.in(Checkout.file("etcd-operator/deploy/chart/crds/" + plural + ".yaml")));
+        }
         all.add(CustomResource.of(
                 JsonParser.parseString(PostgresCluster.CRD.json()).getAsJsonObject()));
         assertThat(all).extracting(CustomResource::kind).containsExactlyInAnyOrderElementsOf(PAGES.keySet());

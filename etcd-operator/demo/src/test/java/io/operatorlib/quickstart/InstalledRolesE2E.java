@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,8 +56,7 @@ class InstalledRolesE2E {
             var use = cluster.server().roleUse(InstalledRoles.OPERATOR);
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
             asCoreosLeftIt(admin);
-            new Demo(admin, List.of(programs.etcds().lastKey()), programs.canRestore(), teller)
-                    .run(withoutDefinition(manifest));
+            new Demo(admin, List.of(programs.etcds().lastKey()), programs.canRestore(), teller).run(manifest);
             onVolumes(admin);
             repeatBootstrap(admin);
             admin.apply(RESTORE);
@@ -113,13 +110,6 @@ class InstalledRolesE2E {
                   - {name: v1beta2, served: true, storage: true,
                      schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
                 """.formatted(kind, plural, plural.substring(0, plural.length() - 1));
-    }
-
-    /** The manifest without the CRDs, which the operator then creates by itself. */
-    private static String withoutDefinition(String manifest) {
-        return Stream.of(manifest.split("(?m)^---\n"))
-                .filter(document -> !document.contains("kind: CustomResourceDefinition\n"))
-                .collect(Collectors.joining("---\n"));
     }
 
     /** Shrinks and deletes two clusters on volumes, one of which retains them. */

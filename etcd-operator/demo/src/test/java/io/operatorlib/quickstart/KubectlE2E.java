@@ -31,6 +31,7 @@ class KubectlE2E {
             var api = KubeApis.fromKubeconfig(cluster.kubeconfig());
             var admin = new EtcdAdmin(api, "default", forwards);
             admin.apply(manifest);
+            Await.until("the operator is ready", admin::operatorReady);
             admin.apply(EtcdAdmin.cluster("db", 1, programs.etcdVersion()));
             Await.until("the member is healthy", () -> admin.healthy("db", 1));
             var member = Voters.of(admin, "db").get(0);

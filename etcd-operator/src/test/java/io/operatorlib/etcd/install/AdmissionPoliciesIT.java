@@ -39,7 +39,7 @@ final class AdmissionPoliciesIT {
     static void install() throws Exception {
         server = new KubeApiServerProcess(Programs.kubernetes());
         at = "--kubeconfig=" + Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
-        kubectl("apply --server-side -f deploy/restore-policy.yaml -f deploy/install.yaml")
+        kubectl("apply --server-side -f deploy/chart/crds -f deploy/restore-policy.yaml -f deploy/install.yaml")
                 .successful();
         // the API server loads policies with a delay, and this one was created last
         Await.within(Duration.ofMinutes(5)).untilAsserted(() -> {

@@ -60,13 +60,7 @@ final class HelmChartIT {
     @MethodSource("helms")
     void theChartHasTheSameObjectsAsTheInstallManifest(Path helm) throws Exception {
         var manifest = objects(Files.readString(DEPLOY.resolve("install.yaml")));
-        String all = run(
-                        helm,
-                        "template",
-                        CHART,
-                        "--namespace=etcd-operator",
-                        "--include-crds",
-                        "--set=createNamespace=true")
+        String all = run(helm, "template", CHART, "--namespace=etcd-operator", "--set=createNamespace=true")
                 .successful();
 
         assertThat(objects(all)).containsExactlyInAnyOrderElementsOf(manifest);

@@ -7,9 +7,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.SpecialCharacters;
+import io.operatorlib.internal.schema.KeepAnnotations;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.internal.yaml.YamlWriter;
 import io.operatorlib.yaml.KubeYaml;
@@ -138,11 +140,11 @@ public final class HelmChart {
         files.put("values.yaml", values.toString());
         files.put("operator.yaml", GENERATED + description(objects, deployment));
         for (Crd crd : operator.crds()) {
-            String yaml = operator.declared(crd, options.namespace()).yaml();
+            JsonObject declared = new CrdInternals(operator.declared(crd, options.namespace())).tree();
             // Helm cannot put the webhook's namespace into these files, so an operator creates such a CRD if it may.
             // Otherwise it corrects the namespace when it adds its CA bundle, without which no conversion works.
-            if (yaml.equals(crd.yaml()) || operator.crdPolicy() != CrdPolicy.APPLY) {
-                files.put("crds/" + crd.name() + ".yaml", GENERATED + yaml);
+            if (declared.equals(new CrdInternals(crd).tree()) || operator.crdPolicy() != CrdPolicy.APPLY) {
+                files.put("crds/" + crd.name() + ".yaml", GENERATED + YamlWriter.of(KeepAnnotations.addTo(declared)));
             }
         }
         files.forEach(HelmChart::checkCharacters);

@@ -24,7 +24,7 @@ public final class Usage {
 
             Options of manifest:
               --namespace NAME          the namespace in which the operator runs
-              --skip-crds               leaves out the CustomResourceDefinitions
+              --skip-crds               leaves the CustomResourceDefinitions out of a manifest for OLM too
               --output FILE             writes the manifest to a file
 
             Options of chart:

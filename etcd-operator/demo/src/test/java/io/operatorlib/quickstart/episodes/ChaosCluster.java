@@ -133,7 +133,12 @@ final class ChaosCluster implements AutoCloseable {
         Path proxied = base.folder().resolve("proxied");
         proxy.writeKubeconfig(proxied);
         var api = KubeApis.fromKubeconfig(kubeconfig);
-        new EtcdAdmin(api).apply(BuildOutput.manifest(0));
+        var admin = new EtcdAdmin(api);
+        // nothing here waits for the operator, which would create the CRDs
+        for (String plural : List.of("etcdclusters", "etcdbackups", "etcdrestores")) {
+            admin.apply(Files.readString(BuildOutput.file("etcd-operator/deploy/chart/crds/" + plural + ".yaml")));
+        }
+        admin.apply(BuildOutput.manifest(0));
         var operator = OperatorProcess.start(
                 base.programs().operatorCommand(), proxied, base.folder().resolve("operator.log"));
         return new ChaosCluster(

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Releases;
 import testsupport.Slow;
 
 /**
@@ -75,6 +76,53 @@ class ArgoCdE2E {
                     assertThat(argo.run("kubectl get " + kind + " -o 'jsonpath={.items[*].metadata.name}'"))
                             .isEqualTo("etcd-deletion-protection etcd-volume-retention");
                 }
+            }
+        }
+    }
+
+    /** No pod runs, because only Argo CD and the API server decide what is deleted. */
+    @Test
+    void resourcesOutlastTheMoveFromAManifestWithCrdsAndTheDeletionOfTheOperator(@TempDir Path folder)
+            throws Exception {
+        try (var cluster = new ClusterOfReleases(folder, Programs.helm())) {
+            var today = cluster.add("today", Checkout.ROOT);
+            cluster.startGarbageCollector();
+            try (var argo = new ArgoCd(cluster, today)) {
+                argo.start();
+                String manifest = "etcd-operator/deploy/install.yaml";
+                argo.write(
+                        "operator/install.yaml",
+                        Files.readString(Releases.named("0.6.0").checkout().resolve(manifest)));
+                argo.commit();
+                argo.create("operator", "etcd-operator", "path: operator");
+                argo.await(
+                        "the manifest is applied",
+                        () -> Json.text(argo.status("operator"), "sync", "status")
+                                .equals("Synced"));
+                writeCluster(argo, "db", "annotations: {}");
+                argo.run("kubectl wait crd --all --for=condition=Established --timeout=3m\n"
+                        + "for n in default etcd-operator; do kubectl -n $n create -f db/etcd-cluster.yaml; done");
+                String describe = "kubectl get crds,namespaces,etcdclusters -A -o"
+                        + " 'jsonpath={range .items[*]}{.kind} {.metadata.uid} {.metadata.deletionTimestamp};{end}'";
+                String before = argo.run(describe);
+                assertThat(before).contains("EtcdCluster ");
+
+                argo.run("cp " + manifest + " operator");
+                argo.commit();
+                String commit = argo.run("git rev-parse HEAD").strip();
+                argo.await("the new manifest is synced", () -> {
+                    var operation = Json.object(argo.status("operator"), "operationState");
+                    return Json.text(operation, "syncResult", "revision").equals(commit)
+                            && Json.text(operation, "phase").equals("Succeeded");
+                });
+                assertThat(argo.run(describe)).as("after pruning").isEqualTo(before);
+
+                argo.run("kubectl -n argocd delete application operator --wait=false");
+                argo.await(
+                        "the Application is gone", () -> argo.find("operator").isEmpty());
+                assertThat(argo.run("kubectl -n etcd-operator get deployments -o name"))
+                        .isEmpty();
+                assertThat(argo.run(describe)).as("after the deletion").isEqualTo(before);
             }
         }
     }

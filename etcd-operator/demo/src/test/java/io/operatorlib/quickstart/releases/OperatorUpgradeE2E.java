@@ -58,7 +58,7 @@ class OperatorUpgradeE2E {
     private static final Set<String> BUILT_IN =
             Set.of("resources", "affinity", "tolerations", "topologySpreadConstraints");
 
-    // These let kubectl and Helm create the CRDs, so that the operator has to take them over.
+    // In an earlier release, these let kubectl and Helm create the CRDs, so that the operator has to take them over.
     static final String FIRST_APPLY =
             "sed \"s,image: .*,image: $IMAGE,\" etcd-operator/deploy/install.yaml | kubectl apply --server-side -f -";
     private static final String FIRST_HELM =

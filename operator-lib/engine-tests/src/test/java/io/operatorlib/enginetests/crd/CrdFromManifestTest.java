@@ -181,9 +181,9 @@ class CrdFromManifestTest implements ConversionContract {
     }
 
     @Test
-    void theInstallManifestAddsOnlyTheRevisionAndTheWebhook() {
+    void thePrintedCrdAddsOnlyTheRevisionAndTheWebhook() {
         String text = THIRD.replace("labels:", "annotations: {argocd.argoproj.io/sync-options: Replace=true}, labels:");
-        String manifest = converting(Crd.fromManifest(text, V2).revision(3)).installManifest("--image=a");
+        String manifest = converting(Crd.fromManifest(text, V2).revision(3)).crdManifests();
 
         Crd printed = Crd.fromManifest(manifest, V2);
         assertThat(CrdCompatibility.between(text, printed).changes())

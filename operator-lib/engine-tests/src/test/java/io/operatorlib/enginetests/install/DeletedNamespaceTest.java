@@ -50,7 +50,8 @@ class DeletedNamespaceTest {
     private SimProcess install() {
         world.post("/api/v1/namespaces", "{'metadata':{'name':'shop'}}");
         var client = new KubeClient(world.server.as(Caller.ADMIN));
-        for (JsonObject object : Operators.objects(operator.installManifest("--image=greeter:1"))) {
+        for (JsonObject object :
+                Operators.objects(operator.installManifest("--image=greeter:1") + "---\n" + operator.crdManifests())) {
             var kind = KindRef.assumed(Json.text(object, "apiVersion"), Json.text(object, "kind"));
             client.create(kind, Json.key(object).namespace(), object, "user");
         }

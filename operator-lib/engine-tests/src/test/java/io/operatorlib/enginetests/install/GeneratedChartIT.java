@@ -54,6 +54,9 @@ class GeneratedChartIT {
         operator.run("chart", folder.toString());
         var expected = new ArrayList<>(objects(operator.installManifest(ofManifest.split(" "))));
         expected.removeIf(object -> Json.text(object, "kind").equals("Namespace"));
+        if (!ofManifest.contains("--skip-crds")) {
+            expected.addAll(objects(operator.crdManifests().replace("namespace: default", "namespace: web")));
+        }
         assertThat(objects(run(helm, 0, "template . --include-crds " + ofHelm)))
                 .containsExactlyInAnyOrderElementsOf(expected);
     }

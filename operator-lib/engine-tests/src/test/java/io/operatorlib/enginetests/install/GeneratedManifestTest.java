@@ -25,6 +25,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.Shard;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.json.Json;
@@ -101,7 +102,6 @@ class GeneratedManifestTest {
         assertThat(names(manifest))
                 .containsExactly(
                         "Namespace web",
-                        "CustomResourceDefinition " + Websites.CRD.name(),
                         "ServiceAccount web in web",
                         "ClusterRole web",
                         "ClusterRoleBinding web",
@@ -135,7 +135,6 @@ class GeneratedManifestTest {
                         "create pods/exec in own",
                         "list services in kube-public");
         assertThat(env(manifest)).containsEntry("OPERATORLIB_NAMESPACES", "a,own");
-        assertThat(spec(manifest, "CustomResourceDefinition").toString()).contains("\"namespace\":\"own\"");
     }
 
     @Test
@@ -205,6 +204,25 @@ class GeneratedManifestTest {
         assertThat(container(manifest).toString()).contains("\"b:2\"", "1Gi", "192Mi");
         assertThat(manifest).doesNotContain("PodDisruptionBudget", "CustomResourceDefinition");
         assertThat(FULL.installManifest()).isEqualTo(before);
+    }
+
+    @Test
+    void noToolDeletesResourcesWithTheManifestOrTheChart(@TempDir Path chart) throws IOException {
+        assertThat(names(FULL.installManifest())).noneMatch(name -> name.startsWith("CustomResourceDefinition"));
+        assertThat(names(FULL.crdPolicy(CrdPolicy.CHECK).installManifest()))
+                .noneMatch(name -> name.startsWith("CustomResourceDefinition"));
+        assertThat(Json.object(objects(PLAIN.installManifest()).get(0), "metadata")
+                        .toString())
+                .contains("Prune=false,Delete=false", "prune\":\"disabled");
+
+        JsonObject file = Json.parse(Crd.hub(Websites.V2).json());
+        Json.object(file, "metadata").remove("annotations");
+        var given = Operator.named("web").crd(Crd.fromManifest(file.toString(), Websites.V2));
+        assertThatThrownBy(() -> given.installManifest("--image=a")).hasMessageContaining("kubectl annotate");
+        assertThat(given.installManifest("--image=a", "--skip-crds")).doesNotContain("CustomResourceDefinition");
+        given.run("chart", chart.toString(), "--image=a");
+        assertThat(Files.readString(chart.resolve("crds/" + Websites.CRD.name() + ".yaml")))
+                .contains("Prune=false,Delete=false");
     }
 
     @Test

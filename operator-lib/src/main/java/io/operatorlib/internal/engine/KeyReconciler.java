@@ -471,7 +471,7 @@ final class KeyReconciler<S, T> {
                                 : List.of(new Plan.Note(
                                         false, failed.reason(), failed.step() + ": " + failed.message())));
             }
-            context.events.record(from.seen().kind(), from.meta(), events, now);
+            context.events.record(from.seen().kind(), from.meta(), events, attempt.secrets(), now);
         }
         return written.result();
     }
@@ -499,7 +499,7 @@ final class KeyReconciler<S, T> {
         if (report.needsEvent()) {
             state.observer
                     .meta(attempt.key())
-                    .ifPresent(meta -> context.events.record(kind, meta, warning(failed), scheduler.now()));
+                    .ifPresent(meta -> context.events.record(kind, meta, warning(failed), attempt.secrets(), scheduler.now()));
         }
         return report;
     }
@@ -514,7 +514,7 @@ final class KeyReconciler<S, T> {
                         .isPresent());
         loss.ifPresent(why -> {
             var notes = warning(state.outcomes.failed(key, why, scheduler.now()));
-            state.observer.meta(key).ifPresent(meta -> context.events.record(kind, meta, notes, scheduler.now()));
+            state.observer.meta(key).ifPresent(meta -> context.events.record(kind, meta, notes, state.observer.secretsSeenBy(key), scheduler.now()));
         });
         return loss;
     }

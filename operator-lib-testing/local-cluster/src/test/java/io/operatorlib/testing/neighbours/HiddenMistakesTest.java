@@ -10,7 +10,6 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1EnvFromSource;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
-import io.operatorlib.Condition;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
@@ -213,8 +212,9 @@ class HiddenMistakesTest {
             var plan = Apps.reported(seen).generate(login(seen));
             return password(seen)
                     .map(value -> switch (place) {
-                        case "condition" -> plan.condition(Condition.of("Ready", true, "Made", "log in with " + value));
-                        case "event" -> plan.event("Made", "log in with " + value);
+                        case "annotation" ->
+                            plan.apply(new V1ConfigMap()
+                                    .metadata(seen.childMeta("client").putAnnotationsItem("hint", "log in with " + value)));
                         case "action" -> plan.run(new LogIn(value));
                         case "base64" ->
                             plan.apply(new V1ConfigMap()
@@ -229,7 +229,7 @@ class HiddenMistakesTest {
     record LogIn(String password) implements ExternalAction {}
 
     @ParameterizedTest
-    @CsvSource({"condition, status.conditions[Ready].message", "event, events default/", "base64, binaryData.login"})
+    @CsvSource({"annotation, hint", "base64, binaryData.login"})
     void aGeneratedPasswordOutsideASecretIsNamedAndNotShown(String place, String field) {
         var lines = failureOf(() -> chaos.faults(0).edits(0).play(copiesPasswordTo(place)));
         assertThat(lines.get(0)).contains("password of Secret default/web-login", field);

@@ -98,7 +98,7 @@ interface SecretChangeCases {
         }
 
         assertThat(readLogin()).isEqualTo("eA==");
-        shop().await("the Event", () -> shop().warnings().toString().contains("SecretProtected"));
+        shop().awaitOutcome("False SecretProtected");
     }
 
     private void patchPasswordWithTheText() {

@@ -9,10 +9,14 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
+import io.kubernetes.client.openapi.models.V1Condition;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Condition;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.ExternalState;
+import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
@@ -40,6 +44,8 @@ class ConcealedSecretsTest {
     private static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
     record Version(int major) {}
+
+    record WithConditions(List<V1Condition> conditions) {}
 
     record Login(String text) {}
 
@@ -272,6 +278,35 @@ class ConcealedSecretsTest {
 
         assertThat(apps.reconciled("a")).endsWith("refused ***");
         assertNowhere(PASSWORD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theAuthorsConditionsAndEventsAreConcealed(boolean plainStatus) {
+        var options = ControllerOptions.of(APP);
+        apps.start(plainStatus ? options.plainStatus() : options, referring().reconcile(seen -> {
+            String message = "log in with " + readWatched(seen, "password");
+            return plan().condition(Condition.ready(true, "Made", message)).warningEvent("Made", message);
+        }));
+
+        apps.declare("a", "");
+
+        assertThat(apps.condition("a", "Ready")).isEqualTo("True Made: log in with ***");
+        assertThat(readEvents()).contains("log in with ***");
+        assertNowhere(PASSWORD);
+    }
+
+    @Test
+    void aConditionInAFieldOfTheStatusIsConcealed() {
+        var kind = Kind.of(APP.group(), "v1", "App", Spec.class, WithConditions.class);
+        apps.start(Controller.of(kind)
+                .referencesLocal(V1Secret.class, any -> Set.of("admin"))
+                .reconcile(seen -> Plan.of(new WithConditions(List.of(new V1Condition()
+                        .type("Ready").status("False").reason("Refused").message(readWatched(seen, "password")))))));
+
+        apps.declare("a", "");
+
+        assertThat(apps.condition("a", "Ready")).isEqualTo("False Refused: ***");
     }
 
     @Test

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rotation and the lifetime of generated Secrets. */
 class SecretRulesTest {
@@ -116,7 +117,7 @@ class SecretRulesTest {
         apps.declare("a", "1");
 
         assertThat(password()).isEqualTo("mine");
-        assertThat(apps.eventReasons()).contains("SecretProtected");
+        assertThat(apps.reconciled("a")).startsWith("False SecretProtected");
         assertThat(apps.cluster
                         .get(V1Secret.class, "a-login")
                         .orElseThrow()
@@ -164,28 +165,45 @@ class SecretRulesTest {
         assertThat(apps.reconciled("a")).startsWith("True");
     }
 
-    @Test
-    void theRotationOfASuppliedSecretWarnsAndAllOtherStepsRun() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRotationOfASuppliedSecretFailsAloneUntilTheUserHasAnswered(boolean withdraws) {
         apps.start(controller().reconcile(seen -> {
             String request = seen.spec().text();
             return plan().generate(login(seen).rotatedPer(request))
-                    .remember("rotation", request)
-                    .apply(map(seen, request))
-                    .prune();
+                    .apply(map(seen, "for" + request + "0"))
+                    .prune()
+                    .event("Rotated" + request, "")
+                    .remember("rotation", "for" + request);
         }));
         apps.cluster.create("/api/v1/namespaces/default/secrets", """
                 {"metadata": {"name": "a-login"}, "stringData": {"password": "by-hand"}}""");
-        apps.declare("a", "none");
+        apps.declare("a", "");
 
         apps.declare("a", "leak");
 
-        assertThat(apps.reconciled("a")).startsWith("True");
-        assertThat(apps.eventReasons()).contains("SecretProtected");
+        assertThat(apps.reconciled("a")).startsWith("False SecretProtected");
+        assertThat(apps.eventReasons()).doesNotContain("Rotatedleak");
         assertThat(Json.text(apps.get("a"), "metadata", "annotations", "remembered.operatorlib.io/rotation"))
-                .isEqualTo("leak");
-        assertThat(apps.readSecret("a-login", "password")).isEqualTo("by-hand");
-        assertThat(apps.has(V1ConfigMap.class, "a-leak") && !apps.has(V1ConfigMap.class, "a-none"))
+                .isEqualTo("for");
+        assertThat(apps.has(V1ConfigMap.class, "a-forleak0") && !apps.has(V1ConfigMap.class, "a-for0"))
                 .isTrue();
+
+        if (withdraws) {
+            apps.declare("a", "");
+        } else {
+            String record = apps.reconciled("a").replaceAll(".*rotated-for=", "");
+            apps.cluster.patch(
+                    "/api/v1/namespaces/default/secrets/a-login",
+                    "{\"metadata\": {\"annotations\": {\"operatorlib.io/rotated-for\": \"" + record + "\"}}}");
+            apps.settle();
+        }
+
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(password()).isEqualTo("by-hand");
+
+        apps.declare("a", "again");
+        assertThat(apps.reconciled("a")).startsWith("False SecretProtected");
     }
 
     @ParameterizedTest

@@ -50,6 +50,7 @@ public final class ReconcileAttempt {
     private final long began;
     private final Map<ObjectRef, Optional<JsonObject>> written = new LinkedHashMap<>();
     private Optional<ObjectRef> unseen = Optional.empty();
+    private Optional<StepRefusedException> refusedRotation = Optional.empty();
     private boolean generated;
     private boolean pruningPostponed;
     private State state = State.RUNNING;
@@ -210,6 +211,18 @@ public final class ReconcileAttempt {
 
     public synchronized boolean hasGenerated() {
         return generated;
+    }
+
+    /** Records that the current step does all its work but a rotation. */
+    public synchronized void refuseRotation(StepRefusedException why) {
+        refusedRotation = Optional.of(why);
+    }
+
+    /** Returns and forgets what {@link #refuseRotation} has recorded. */
+    public synchronized Optional<StepRefusedException> takeRefusedRotation() {
+        Optional<StepRefusedException> taken = refusedRotation;
+        refusedRotation = Optional.empty();
+        return taken;
     }
 
     /** Records that the next plan has to decide on a child. */

@@ -4,6 +4,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
@@ -75,11 +76,12 @@ public final class EventRecorder {
     }
 
     /** Writes the Events of a plan, where they have to be written. */
-    public void record(Kind<?, ?> kind, Meta about, List<Plan.Note> notes, Instant now) {
+    public void record(Kind<?, ?> kind, Meta about, List<Plan.Note> notes, SeenSecrets secrets, Instant now) {
         var resource = new ObjectRef(KindRef.of(kind), about.key());
         Set<ResourceKey> before = eventsOfLastPlan(resource);
         var after = new LinkedHashSet<ResourceKey>();
-        for (Plan.Note note : notes) {
+        for (Plan.Note planned : notes) {
+            var note = new Plan.Note(planned.warning(), planned.reason(), secrets.conceal(planned.message()));
             var event = new ResourceKey(
                     about.namespace().isEmpty() ? "default" : about.namespace(), EventDocument.name(about, note));
             if (before.contains(event) || write(event, kind, about, note, now)) {

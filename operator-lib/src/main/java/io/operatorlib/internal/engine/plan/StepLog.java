@@ -36,7 +36,7 @@ final class StepLog {
     }
 
     /** Adds a failed step that does not count as open, because the next deletion would wait for it. */
-    void addRefusedDeletion(StepName step) {
+    void addRefusal(StepName step) {
         states.add(StepState.FAILED.describe(step, ""));
     }
 

@@ -139,18 +139,20 @@ final class TreeWalk<S, T> {
                 log.add(name, StepState.SKIPPED, "");
                 noteOpen(name, StepState.SKIPPED, "", !isActive);
             } else {
-                end(name, rule.carryOut(name));
+                Result result = rule.carryOut(name);
+                run.attempt().takeRefusedRotation().ifPresentOrElse(why -> failAlone(name, why), () -> end(name, result));
             }
         } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
             throw e;
         } catch (DeletionRefusedException e) {
-            log.addRefusedDeletion(name); // the wait that follows the deletions of a kind ends this sequence
+            log.addRefusal(name); // the wait that follows the deletions of a kind ends this sequence
             noteOpen(name, StepState.FAILED, "", /* hasFailed= */ true);
             run.fail(name, e.refusal());
             // the conditions have only the first refusal, whose cause may be a later one
             Failure refusal = Failure.of(name, e.refusal());
             run.attempt().warn(refusal.reason(), name + ": " + refusal.message());
         } catch (Exception e) {
+            var unused = run.attempt().takeRefusedRotation(); // the step has failed as a whole
             if (hold != Hold.ALL && StepRefusedException.onlyDelays(e)) {
                 endDelayed(step, name, e);
             } else {
@@ -195,6 +197,15 @@ final class TreeWalk<S, T> {
         noteOpen(name, StepState.WAITING, String.valueOf(why.getMessage()), /* hasFailed= */ true);
         boolean isAwaited = step instanceof Step.RollOut rollout && rollout.awaited();
         end(name, Result.waiting(String.valueOf(why.getMessage()), isAwaited ? Hold.ALL : Hold.CHANGES));
+    }
+
+    /** A refused rotation fails as an independent part would, because later steps can still use the Secret. */
+    private void failAlone(StepName name, StepRefusedException why) {
+        int before = log.failures().size();
+        log.addRefusal(name);
+        parts = parts.and(new Progress(Optional.of(new StepLog.Open(name, StepState.FAILED, "")), /* hasFailed= */ true));
+        run.fail(name, why);
+        log.markIndependent(before);
     }
 
     private void noteOpen(StepName name, StepState state, String reason, boolean hasFailed) {

@@ -424,10 +424,10 @@ public final class SecretGenerator<S, T> {
             boolean rotates = isOurs(live) && SecretRotation.isDue(live, secret, uid);
             if (rotates) {
                 secret.keys().forEach(Json.object(goal, "data")::remove);
-            } else if (!isOurs(live) && !secret.rotationRequest().orElse("").isEmpty()) {
-                attempt.warn(
-                        StepRefusedException.SECRET_PROTECTED,
-                        target + " is not rotated, because a user has supplied it: change its values by hand");
+            } else if (!isOurs(live)) {
+                SecretRotation.findRefusal(target, live, secret)
+                        .filter(any -> !from.meta().deleting())
+                        .ifPresent(attempt::refuseRotation);
             } else if (SecretRotation.isPassedOver(live, secret, uid)) {
                 attempt.warn(
                         StepRefusedException.SECRET_PROTECTED,

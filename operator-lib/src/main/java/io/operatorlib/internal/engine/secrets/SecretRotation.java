@@ -6,13 +6,16 @@ import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.steps.Step;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The record of {@link GeneratedSecret#rotatedPer}: an annotation of the Secret with the UID of the resource and the hash of its last
@@ -22,6 +25,9 @@ import java.util.List;
  */
 public final class SecretRotation {
     private static final String ROTATED_FOR = "operatorlib.io/rotated-for";
+
+    /** Stands in place of the UID, so that the user's record also holds for a resource that is created again. */
+    private static final String BY_HAND = "user";
 
     private SecretRotation() {}
 
@@ -45,6 +51,18 @@ public final class SecretRotation {
                 }
             }
         }
+    }
+
+    /** Refuses a request for a Secret that a user has supplied, until the user records on the Secret that it was carried out by hand. */
+    static Optional<StepRefusedException> findRefusal(ObjectRef target, JsonObject supplied, GeneratedSecret secret) {
+        return secret.rotationRequest()
+                .filter(request -> !request.isEmpty())
+                .map(request -> format(request, BY_HAND))
+                .filter(record -> !read(supplied).equals(record))
+                .map(record -> new StepRefusedException(
+                        StepRefusedException.SECRET_PROTECTED,
+                        target + " is not rotated, because a user has supplied it: change its values by hand. Then withdraw"
+                                + " the request, or annotate the Secret with " + ROTATED_FOR + "=" + record));
     }
 
     /** Tells whether a resource finds the values that an earlier resource has got for another request. */

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.status;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.Condition;
 import io.operatorlib.Kind;
 import io.operatorlib.Outcome;
@@ -229,7 +230,7 @@ public final class StatusWriter<S, T> {
 
     private Written refused(
             ReconcileAttempt attempt, Snapshot<S, T> from, Outcome outcome, ReconcileResult result, Failure why) {
-        var reported = outcome instanceof Outcome.Failed failed ? failed : why.toOutcome(scheduler.now(), 1);
+        var reported = outcome instanceof Outcome.Failed failed ? failed : why.conceal(attempt.secrets()).toOutcome(scheduler.now(), 1);
         Report report = writeWithoutPlan(attempt, Optional.of(from.object()), reported);
         var after = switch (report) {
             case WRITTEN -> failed(result, why).withEffect(STATUS);
@@ -303,7 +304,7 @@ public final class StatusWriter<S, T> {
             JsonObject before = Json.object(object, "status");
             boolean plain = form.isPlain();
             JsonObject status = plain
-                    ? mergePlain(object, outcome, plan, withheld)
+                    ? mergePlain(attempt, object, outcome, plan, withheld)
                     : merge(attempt, object, generation, outcome, plan, withheld, pendingPoll);
             if (Json.equal(status, before)
                     || writer.noOpWrites().test(target, NoOpWriteCache.Part.STATUS, identify(status), object)) {
@@ -370,14 +371,14 @@ public final class StatusWriter<S, T> {
                 generation,
                 scheduler.now());
         if (!isSilent(plan)) {
-            JsonObject planned = encodeStatus(plan);
+            JsonObject planned = encodeStatus(attempt, plan);
             Optional.ofNullable(planned)
                     .flatMap(StatusDocument::findRepeatedType)
                     .ifPresent(type -> attempt.warn(
                             "ConditionRepeated",
                             "the status has several conditions of the type " + type
                                     + ": to store all, set ControllerOptions.plainStatus"));
-            document.plan(planned, plan.conditions());
+            document.plan(planned, plan.conditions().stream().map(condition -> conceal(attempt, condition)).toList());
             plan.conditions().stream()
                     .filter(withheld::contains)
                     .forEach(condition -> document.withhold(condition.type()));
@@ -392,14 +393,14 @@ public final class StatusWriter<S, T> {
         return document.json();
     }
 
-    private JsonObject mergePlain(JsonObject object, Outcome outcome, Plan<T> plan, Set<Object> withheld) {
+    private JsonObject mergePlain(ReconcileAttempt attempt, JsonObject object, Outcome outcome, Plan<T> plan, Set<Object> withheld) {
         var owners = StatusOwners.of(object, this::isOwn, custom);
-        var status = new PlainStatus(Json.object(object, "status"), owners, encodeStatus(plan), scheduler.now());
+        var status = new PlainStatus(Json.object(object, "status"), owners, encodeStatus(attempt, plan), scheduler.now());
         for (Condition condition : plan.conditions()) {
             if (withheld.contains(condition)) {
                 status.keep(condition.type());
             } else {
-                status.report(condition);
+                status.report(conceal(attempt, condition));
             }
         }
         if (custom && !isSilent(plan) && outcome instanceof Outcome.Failed failed && !isHarmless(outcome)) {
@@ -408,8 +409,24 @@ public final class StatusWriter<S, T> {
         return status.json();
     }
 
-    private @Nullable JsonObject encodeStatus(Plan<T> plan) {
-        return plan.status() == null ? null : codec.encodeObject(plan.status());
+    /** Conceals the messages of the status's own conditions. Its other fields are data, and stay exact. */
+    private @Nullable JsonObject encodeStatus(ReconcileAttempt attempt, Plan<T> plan) {
+        if (plan.status() == null) {
+            return null;
+        }
+        JsonObject status = codec.encodeObject(plan.status());
+        for (JsonObject condition : Json.objects(status, "conditions")) {
+            if (condition.get("message") instanceof JsonPrimitive message && message.isString()) {
+                condition.addProperty("message", attempt.secrets().conceal(message.getAsString()));
+            }
+        }
+        return status;
+    }
+
+    /** Comes before a long message is shortened, which could leave a part of a value. */
+    private static Condition conceal(ReconcileAttempt attempt, Condition planned) {
+        return new Condition(
+                planned.type(), planned.status(), planned.reason(), attempt.secrets().conceal(planned.message()));
     }
 
     private static boolean isSilent(Plan<?> plan) {

@@ -146,6 +146,15 @@ class ComparedObjectsTest {
     }
 
     @Test
+    void theDefaultComparisonNamesTheComponentsThatDifferAndNotTheirValues() {
+        Cloud cloud = create(DATABASE, /* withPassword= */ false);
+
+        awaitStatus(cloud, "shows its update: window, state, token");
+
+        assertThat(cloud.status()).doesNotContain(Cloud.TOKEN, "sunday");
+    }
+
+    @Test
     void anObjectThatVanishesBeforeItWasUsableIsCreatedAgain() {
         Cloud cloud = create(COMPARED.holdsData(), /* withPassword= */ false);
         awaitStatus(cloud, "is usable: busy");

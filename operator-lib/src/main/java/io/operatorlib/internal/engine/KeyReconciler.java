@@ -499,7 +499,8 @@ final class KeyReconciler<S, T> {
         if (report.needsEvent()) {
             state.observer
                     .meta(attempt.key())
-                    .ifPresent(meta -> context.events.record(kind, meta, warning(failed), attempt.secrets(), scheduler.now()));
+                    .ifPresent(meta ->
+                            context.events.record(kind, meta, warning(failed), attempt.secrets(), scheduler.now()));
         }
         return report;
     }
@@ -514,7 +515,10 @@ final class KeyReconciler<S, T> {
                         .isPresent());
         loss.ifPresent(why -> {
             var notes = warning(state.outcomes.failed(key, why, scheduler.now()));
-            state.observer.meta(key).ifPresent(meta -> context.events.record(kind, meta, notes, state.observer.secretsSeenBy(key), scheduler.now()));
+            state.observer
+                    .meta(key)
+                    .ifPresent(meta -> context.events.record(
+                            kind, meta, notes, state.observer.secretsSeenBy(key), scheduler.now()));
         });
         return loss;
     }

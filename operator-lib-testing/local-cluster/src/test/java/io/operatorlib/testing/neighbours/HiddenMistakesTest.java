@@ -214,7 +214,8 @@ class HiddenMistakesTest {
                     .map(value -> switch (place) {
                         case "annotation" ->
                             plan.apply(new V1ConfigMap()
-                                    .metadata(seen.childMeta("client").putAnnotationsItem("hint", "log in with " + value)));
+                                    .metadata(seen.childMeta("client")
+                                            .putAnnotationsItem("hint", "log in with " + value)));
                         case "action" -> plan.run(new LogIn(value));
                         case "base64" ->
                             plan.apply(new V1ConfigMap()

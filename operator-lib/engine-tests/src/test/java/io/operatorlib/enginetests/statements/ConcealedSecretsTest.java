@@ -100,6 +100,7 @@ class ConcealedSecretsTest {
         return read(seen.watched(V1Secret.class).get(0), key);
     }
 
+    @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
     private static <R> R refuse(String password) {
         throw new IllegalStateException("refused " + password);
     }
@@ -302,7 +303,10 @@ class ConcealedSecretsTest {
         apps.start(Controller.of(kind)
                 .referencesLocal(V1Secret.class, any -> Set.of("admin"))
                 .reconcile(seen -> Plan.of(new WithConditions(List.of(new V1Condition()
-                        .type("Ready").status("False").reason("Refused").message(readWatched(seen, "password")))))));
+                        .type("Ready")
+                        .status("False")
+                        .reason("Refused")
+                        .message(readWatched(seen, "password")))))));
 
         apps.declare("a", "");
 

@@ -57,7 +57,7 @@ public record SecretValues(Set<String> texts) {
     /** The values in the {@code data} and the {@code stringData} of a Secret, or of a patch for one. */
     public static SecretValues of(JsonObject secret) {
         List<String> generated = List.of(Json.text(secret, "metadata", "annotations", FieldTakeover.GENERATED_KEYS)
-                .split(","));
+                .split(",", -1));
         var texts = new HashSet<String>();
         for (String key : Json.object(secret, "data").keySet()) {
             collect(key, decode(Json.text(secret, "data", key)), generated.contains(key), texts);

@@ -140,7 +140,9 @@ final class TreeWalk<S, T> {
                 noteOpen(name, StepState.SKIPPED, "", !isActive);
             } else {
                 Result result = rule.carryOut(name);
-                run.attempt().takeRefusedRotation().ifPresentOrElse(why -> failAlone(name, why), () -> end(name, result));
+                run.attempt()
+                        .takeRefusedRotation()
+                        .ifPresentOrElse(why -> failAlone(name, why), () -> end(name, result));
             }
         } catch (InterruptedException | StaleObservationException | LeadershipLostException e) {
             throw e;
@@ -203,7 +205,8 @@ final class TreeWalk<S, T> {
     private void failAlone(StepName name, StepRefusedException why) {
         int before = log.failures().size();
         log.addRefusal(name);
-        parts = parts.and(new Progress(Optional.of(new StepLog.Open(name, StepState.FAILED, "")), /* hasFailed= */ true));
+        parts = parts.and(
+                new Progress(Optional.of(new StepLog.Open(name, StepState.FAILED, "")), /* hasFailed= */ true));
         run.fail(name, why);
         log.markIndependent(before);
     }

@@ -485,8 +485,8 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             state = Polled.failed(Cause.Type.SOURCE_FAILED, e);
         } catch (Error e) {
-            String trace = Throwables.getStackTraceAsString(e);
-            if (secrets.conceal(trace).equals(trace)) {
+            String texts = Throwables.getCausalChain(e).toString();
+            if (secrets.conceal(texts).equals(texts)) {
                 throw e;
             }
             state = Polled.failed(

@@ -61,7 +61,8 @@ public final class SecretRotation {
                 .filter(record -> !read(supplied).equals(record))
                 .map(record -> new StepRefusedException(
                         StepRefusedException.SECRET_PROTECTED,
-                        target + " is not rotated, because a user has supplied it: change its values by hand. Then withdraw"
+                        target
+                                + " is not rotated, because a user has supplied it: change its values by hand. Then withdraw"
                                 + " the request, or annotate the Secret with " + ROTATED_FOR + "=" + record));
     }
 

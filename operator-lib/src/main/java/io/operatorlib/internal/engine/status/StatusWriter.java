@@ -230,7 +230,9 @@ public final class StatusWriter<S, T> {
 
     private Written refused(
             ReconcileAttempt attempt, Snapshot<S, T> from, Outcome outcome, ReconcileResult result, Failure why) {
-        var reported = outcome instanceof Outcome.Failed failed ? failed : why.conceal(attempt.secrets()).toOutcome(scheduler.now(), 1);
+        var reported = outcome instanceof Outcome.Failed failed
+                ? failed
+                : why.conceal(attempt.secrets()).toOutcome(scheduler.now(), 1);
         Report report = writeWithoutPlan(attempt, Optional.of(from.object()), reported);
         var after = switch (report) {
             case WRITTEN -> failed(result, why).withEffect(STATUS);
@@ -378,7 +380,11 @@ public final class StatusWriter<S, T> {
                             "ConditionRepeated",
                             "the status has several conditions of the type " + type
                                     + ": to store all, set ControllerOptions.plainStatus"));
-            document.plan(planned, plan.conditions().stream().map(condition -> conceal(attempt, condition)).toList());
+            document.plan(
+                    planned,
+                    plan.conditions().stream()
+                            .map(condition -> conceal(attempt, condition))
+                            .toList());
             plan.conditions().stream()
                     .filter(withheld::contains)
                     .forEach(condition -> document.withhold(condition.type()));
@@ -393,9 +399,11 @@ public final class StatusWriter<S, T> {
         return document.json();
     }
 
-    private JsonObject mergePlain(ReconcileAttempt attempt, JsonObject object, Outcome outcome, Plan<T> plan, Set<Object> withheld) {
+    private JsonObject mergePlain(
+            ReconcileAttempt attempt, JsonObject object, Outcome outcome, Plan<T> plan, Set<Object> withheld) {
         var owners = StatusOwners.of(object, this::isOwn, custom);
-        var status = new PlainStatus(Json.object(object, "status"), owners, encodeStatus(attempt, plan), scheduler.now());
+        var status =
+                new PlainStatus(Json.object(object, "status"), owners, encodeStatus(attempt, plan), scheduler.now());
         for (Condition condition : plan.conditions()) {
             if (withheld.contains(condition)) {
                 status.keep(condition.type());
@@ -426,7 +434,10 @@ public final class StatusWriter<S, T> {
     /** Comes before a long message is shortened, which could leave a part of a value. */
     private static Condition conceal(ReconcileAttempt attempt, Condition planned) {
         return new Condition(
-                planned.type(), planned.status(), planned.reason(), attempt.secrets().conceal(planned.message()));
+                planned.type(),
+                planned.status(),
+                planned.reason(),
+                attempt.secrets().conceal(planned.message()));
     }
 
     private static boolean isSilent(Plan<?> plan) {

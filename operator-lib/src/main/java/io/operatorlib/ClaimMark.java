@@ -19,8 +19,8 @@ import java.util.Set;
  * <p>The controller has to {@linkplain Controller#owns(Class) own} the claim, or else to {@linkplain Controller#referencesLocal reference}
  * it and to {@linkplain ControllerOptions#plansMay(Class, String...) declare} the verb {@code patch}.
  *
- * <p>The mark is the annotation {@code done.operatorlib.io/KEY}, with the string that was passed for the last success. A claim that was made from a snapshot
- * has data but no mark, so the work waits until a user has set the annotation. An empty value means "not done".
+ * <p>The mark is the annotation {@code done.operatorlib.io/KEY}, with the string that was passed for the last success. A claim that was made from a snapshot,
+ * or that names its volume with {@code volumeName}, may have data but no mark, so the work waits until a user has set the annotation. An empty value means "not done".
  *
  * @see Rollout#onceOn
  * @see Plan#runOnceOn

@@ -133,6 +133,9 @@ public final class Plan<T> {
      * set stay. The first apply also removes the fields that the operator has created or patched before, except the
      * keys of a Secret.
      *
+     * <p>A Job runs once for its spec. The resource remembers the success, so a deleted Job does not run again, unless a plan has
+     * {@linkplain #delete(KubernetesObject) deleted} or pruned it. To ask whether the Job has succeeded, use a {@link Rollout}.
+     *
      * <p>The step fails if the name is taken: if another resource of this kind owns the object, or if you would add an
      * owner to an object that something else controls. To adopt another client's object that has no owner, see
      * {@link ControllerOptions#adoptOwnerless(Class)}.

@@ -26,7 +26,8 @@ import java.util.function.UnaryOperator;
  * stored: otherwise it could disappear unseen, and would run again.
  */
 public final class JobRun {
-    private static final String SUCCESS = "job";
+    /** The topic of the record of a success. */
+    public static final String SUCCESS = "job";
 
     /** The hash of the success and its {@link Revision#normal} form. Earlier releases know only the first. */
     private static final String ORDER = "job-order";

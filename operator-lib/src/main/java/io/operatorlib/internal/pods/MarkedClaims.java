@@ -4,6 +4,7 @@ import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimSpec;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
@@ -31,6 +32,9 @@ import java.util.stream.Collectors;
 public final class MarkedClaims {
     /** One of these UIDs identifies the data. All of a large StatefulSet would not fit into a remembered value. */
     private static final int MOST_UIDS = 10;
+
+    /** Kubernetes sets this annotation together with {@code volumeName}, unless the author of the claim has named the volume. */
+    private static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 
     private final Observed<?, ?> seen;
     private final String key;
@@ -144,15 +148,25 @@ public final class MarkedClaims {
             return Optional.empty();
         }
         return present.values().stream()
-                .filter(claim -> claim.getSpec() != null
-                        && (claim.getSpec().getDataSource() != null
-                                || claim.getSpec().getDataSourceRef() != null))
+                .flatMap(claim -> describeEarlierData(claim).stream())
                 .findFirst()
-                .map(claim -> WorkloadProgress.NOT_BEGUN.needing(
-                        "the PersistentVolumeClaim " + metaOf(claim).getName()
-                                + " has data from a snapshot or another source. If that data needs this work, annotate the claim with "
-                                + annotation() + "='' (an empty value). Otherwise annotate it with " + annotation()
-                                + "=" + text));
+                .map(origin -> WorkloadProgress.NOT_BEGUN.needing("the PersistentVolumeClaim " + origin
+                        + ". If that data needs this work, annotate the claim with " + annotation()
+                        + "='' (an empty value). Otherwise annotate it with " + annotation() + "=" + text));
+    }
+
+    /** Names a claim and the origin of its data; empty if its volume is new, as far as the claim tells. */
+    private static Optional<String> describeEarlierData(V1PersistentVolumeClaim claim) {
+        V1PersistentVolumeClaimSpec spec =
+                Objects.requireNonNullElseGet(claim.getSpec(), V1PersistentVolumeClaimSpec::new);
+        String name = metaOf(claim).getName();
+        if (spec.getDataSource() != null || spec.getDataSourceRef() != null) {
+            return Optional.of(name + " has data from a snapshot or another source");
+        }
+        return Optional.ofNullable(spec.getVolumeName())
+                .filter(volume -> !volume.isEmpty()
+                        && Revision.readAnnotation(claim, BOUND_BY_CONTROLLER).isEmpty())
+                .map(volume -> name + " was bound by name to the volume " + volume + ", which may have data");
     }
 
     /** The steps before the work. */

@@ -61,6 +61,14 @@ public record Revision(String written, String planned, String normal, boolean of
                 written, planned, Remembered.hash(isJob ? withClaimOf(new JsonObject(), normal) : normal), true);
     }
 
+    /** The revision of a desired Job, apart from any stored one. */
+    public static Revision ofJob(JsonObject job) {
+        JsonObject spec = Json.object(job, "spec");
+        String planned = Remembered.hash(spec);
+        String normal = Remembered.hash(withClaimOf(new JsonObject(), LiveOrder.normalize(spec.deepCopy())));
+        return new Revision(planned, planned, normal, true);
+    }
+
     /** Replaces a shard's label and annotations in the pod template of a spec. A reconciler may pass them on from its resource. */
     private static JsonObject withClaimOf(JsonObject source, JsonObject spec) {
         JsonObject meta = Json.object(spec, "template", "metadata");

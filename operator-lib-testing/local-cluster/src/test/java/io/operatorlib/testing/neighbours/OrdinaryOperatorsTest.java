@@ -8,7 +8,6 @@ import io.kubernetes.client.openapi.models.V1CronJobSpec;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
-import io.kubernetes.client.openapi.models.V1JobStatus;
 import io.kubernetes.client.openapi.models.V1JobTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -201,11 +200,10 @@ class OrdinaryOperatorsTest {
         }
         var template =
                 new V1PodTemplateSpec().spec(Apps.template(seen).getSpec().restartPolicy("Never"));
-        boolean ready = seen.owned(V1Job.class, Objects.requireNonNull(meta.getName()))
-                .map(V1Job::getStatus)
-                .map(V1JobStatus::getCompletionTime)
-                .isPresent();
+        boolean ready =
+                seen.remembered("migrated").filter(seen.spec().image()::equals).isPresent();
         return plan.apply(new V1Job().metadata(meta).spec(new V1JobSpec().template(template)))
+                .remember("migrated", seen.spec().image())
                 .condition(Condition.ready(ready, ready ? "Migrated" : "Migrating", ""));
     }
 

@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -265,12 +266,12 @@ enum Statement {
 
     private static Plan<Status> applyPlainJob(Observed<Spec, Status> seen, Plan<Status> plan) {
         V1Job job = buildJob(seen, "job-" + seen.spec().size());
-        Optional<V1Job> live = seen.owned(V1Job.class, job.getMetadata().getName());
-        boolean done =
-                live.map(V1Job::getStatus).map(V1JobStatus::getCompletionTime).isPresent();
+        String name = Objects.requireNonNull(job.getMetadata().getName());
+        Optional<V1Job> live = seen.owned(V1Job.class, name);
+        boolean done = seen.remembered("done").equals(Optional.of(name)); // a finished Job may be gone
         int failures = live.map(V1Job::getStatus).map(V1JobStatus::getFailed).orElse(0);
-        String message = "failed pods of the Job " + job.getMetadata().getName() + ": " + failures;
-        return plan.apply(job).prune().condition(Condition.ready(done, "Checked", message));
+        String message = "failed pods of the Job " + name + ": " + failures;
+        return plan.apply(job).remember("done", name).prune().condition(Condition.ready(done, "Checked", message));
     }
 
     private static Optional<V1ConfigMap> findMap(Observed<Spec, Status> seen) {

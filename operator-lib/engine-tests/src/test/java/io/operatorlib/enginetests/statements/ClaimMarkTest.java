@@ -185,6 +185,37 @@ class ClaimMarkTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"JOB, dump, 0", "JOB, '', 1", "ACTION, dump, 0", "ACTION, '', 1"})
+    void aClaimThatNamesItsVolumeWaitsUntilTheUserSaysWhatItHolds(Form form, String answer, int imports) {
+        start(form, /* onClaim= */ true);
+        createBoundClaim("");
+        apps.declare("a", "dump");
+        assertThat(countImports()).isZero();
+        assertThat(apps.condition("a", "Ready")).contains("bound by name to the volume old", MARK + "=dump");
+
+        setMark(answer);
+
+        assertImports(imports);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClaimThatKubernetesHasBoundCountsAsEmpty(Form form) {
+        start(form, /* onClaim= */ true);
+        createBoundClaim("\"pv.kubernetes.io/bound-by-controller\": \"yes\"");
+
+        apps.declare("a", "dump");
+
+        assertImports(1);
+    }
+
+    private void createBoundClaim(String annotations) {
+        apps.cluster.create(CLAIMS, """
+                {"metadata": {"name": "data-a-db-0", "annotations": {%s}},
+                 "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}, "volumeName": "old"}}""".formatted(annotations));
+    }
+
+    @ParameterizedTest
     @EnumSource
     void replicasKeepTheMarkAsLongAsOneVolumeIsLeft(Form form) {
         start(form, /* onClaim= */ true);

@@ -55,6 +55,10 @@ final class ChildRecords {
         }
     }
 
+    boolean isTracked(ReconcileAttempt attempt, ObjectRef child, Snapshot<?, ?> from) {
+        return objects.remembered(attempt, keyOf(child, from), from).isPresent();
+    }
+
     /** The tracked children that neither this plan names, nor the plan of a controller to which a release may have moved them. */
     List<ObjectRef> findUnplanned(ReconcileAttempt attempt, List<Step> plan, Snapshot<?, ?> from) {
         var children = new LinkedHashSet<ObjectRef>();

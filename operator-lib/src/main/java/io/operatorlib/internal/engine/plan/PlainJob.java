@@ -3,6 +3,8 @@ package io.operatorlib.internal.engine.plan;
 import com.google.gson.JsonObject;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.objects.JobRecord;
+import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.formats.ChildRecord;
@@ -10,17 +12,83 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.pods.Revision;
 import io.operatorlib.internal.pods.WorkloadProgress;
 import io.operatorlib.internal.steps.Step;
 import io.operatorlib.internal.steps.StepName;
+import java.time.Duration;
 import java.util.Optional;
 
-/** The step of a Job that is no rollout, and so has no record. */
+/**
+ * The step of a Job that is no rollout.
+ *
+ * <p><b>Flow.</b> Apply the Job without its TTL → it succeeds → store its {@link JobRecord} → apply it with its TTL. From then on the step is
+ * done, with or without the Job.
+ */
 record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
+    /** How late the success of a Job is recorded if no watch shows it. */
+    private static final Duration UNWATCHED = Duration.ofSeconds(15);
+
+    /** Forgets the success of a plain Job that a plan deletes, because a later apply is then meant to run it again. */
+    static void forgetDeleted(PlanRun<?, ?> run, Step.Delete step) {
+        run.objects()
+                .targets()
+                .target(step.target())
+                .filter(job -> job.kind().equals(ChildRecords.JOBS)
+                        && !run.from().meta().deleting()
+                        && run.records().isTracked(run.attempt(), job, run.from()))
+                .filter(job -> run.objects()
+                        .live(run.attempt(), job)
+                        .filter(live -> Json.at(live, "metadata", "annotations", Revision.ANNOTATION) == null)
+                        .isPresent())
+                .ifPresent(job -> run.records().forget(run.attempt(), job, run.from()));
+    }
+
     /** Writes the Job. Only a cleanup can wait for one that it creates: elsewhere the next plan cannot repeat the step. */
     WorkloadProgress write(StepName name) throws Exception {
-        boolean deleting = run.from().meta().deleting();
-        Optional<JsonObject> other = deleting ? findLive() : Optional.empty();
+        if (step instanceof Step.Create && !run.from().meta().deleting()) {
+            return send(name).orElse(WorkloadProgress.SUCCEEDED);
+        }
+        DesiredObject desired = run.objects().desired(StepTargets.object(step).orElseThrow(), run.from());
+        var record = new JobRecord(run.objects(), run.attempt(), desired, run.from());
+        run.attempt().begin(name);
+        run.records().track(run.attempt(), target, run.from());
+        boolean recorded = record.isStored();
+        if (recorded && findLive().isEmpty()) {
+            return WorkloadProgress.SUCCEEDED;
+        }
+        Optional<WorkloadProgress> obstacle = send(name);
+        if (obstacle.isPresent()) {
+            return obstacle.get();
+        }
+        Optional<JsonObject> live = findLive();
+        WorkloadProgress progress = live.map(PlainJob::read).orElse(WorkloadProgress.NOT_BEGUN);
+        if (recorded || live.filter(Json::deleting).isPresent()) {
+            return progress;
+        }
+        if (progress.complete()) {
+            record.store();
+            run.log().addEffect(name.text());
+            if (Json.at(desired.json(), "spec", "ttlSecondsAfterFinished") != null) {
+                run.write(name, step);
+            }
+        } else if (record.forgetOtherSpec()) {
+            run.log().addEffect(name.text());
+        }
+        if (progress.state() == WorkloadProgress.State.UNDER_WAY && !isWatched(desired)) {
+            run.attempt().repeatAfter(UNWATCHED);
+        }
+        return progress;
+    }
+
+    private boolean isWatched(DesiredObject job) {
+        return Owners.include(job.json(), run.from().meta().uid())
+                && run.pruner().isWatched(ChildRecords.JOBS, target.key(), job::json);
+    }
+
+    /** Applies or creates the Job, unless another one is in its way. */
+    private Optional<WorkloadProgress> send(StepName name) throws Exception {
+        Optional<JsonObject> other = run.from().meta().deleting() ? findLive() : Optional.empty();
         // its success must not pass for this resource's last backup
         if (other.isPresent() && DesiredObject.isFromOtherCleanup(other.get(), run.from())) {
             return replace(
@@ -43,10 +111,7 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
                     .orElseThrow(() -> e);
             return replace(failed, "the failed Job is replaced");
         }
-        if (step instanceof Step.Create && !deleting) {
-            return WorkloadProgress.SUCCEEDED;
-        }
-        return findLive().map(PlainJob::read).orElse(WorkloadProgress.NOT_BEGUN);
+        return Optional.empty();
     }
 
     private boolean precedesCleanup(JsonObject job) {
@@ -62,14 +127,14 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
                                         && record.resource().equals(run.from().key())));
     }
 
-    private WorkloadProgress replace(JsonObject job, String message) {
+    private Optional<WorkloadProgress> replace(JsonObject job, String message) {
         if (!Json.deleting(job) && read(job).state() != WorkloadProgress.State.UNDER_WAY) {
             run.objects().deleteUnchanged(run.attempt(), target, job, DeletionPropagation.BACKGROUND);
             if (!run.from().meta().deleting()) {
                 throw new StaleObservationException(message); // the controller may not be watching Jobs
             }
         }
-        return WorkloadProgress.underWay(message);
+        return Optional.of(WorkloadProgress.underWay(message));
     }
 
     private Optional<JsonObject> findLive() {

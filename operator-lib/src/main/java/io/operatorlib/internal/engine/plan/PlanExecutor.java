@@ -88,6 +88,7 @@ public final class PlanExecutor<S, T> {
                 runner,
                 new Pruner(controller, objects),
                 new ChildRecords(KindRef.of(controller.kind()), objects),
+                new PrunedJobs(),
                 new Finalizers<>(controller, objects.writer()),
                 listener,
                 scheduler,
@@ -160,6 +161,7 @@ public final class PlanExecutor<S, T> {
         Meta resource = run.from().meta();
         PlannedSecrets.conceal(
                 run.attempt(), run.tree().singles(), run.objects().targets());
+        services.prunedJobs().beginPlan(run);
         services.pruner().announce(run.plan(), run.tree(), resource);
         if (passes(run, StepName.PLAN, () -> ConflictingSteps.check(run))
                 && passes(run, MEMORY, () -> checkRecords(run))
@@ -276,5 +278,6 @@ public final class PlanExecutor<S, T> {
     public void forget(ResourceKey key) {
         unrecorded.remove(key);
         services.pruner().forget(key);
+        services.prunedJobs().forget(key);
     }
 }

@@ -60,6 +60,7 @@ final class PlanRun<S, T> {
             StepRunner<S, T> runner,
             Pruner pruner,
             ChildRecords records,
+            PrunedJobs prunedJobs,
             Finalizers<S, T> finalizers,
             ActionListener listener,
             Scheduler scheduler,
@@ -129,6 +130,10 @@ final class PlanRun<S, T> {
         return services.records();
     }
 
+    PrunedJobs prunedJobs() {
+        return services.prunedJobs();
+    }
+
     StepName name(Step step) {
         return step.name(objects().targets());
     }
@@ -144,6 +149,11 @@ final class PlanRun<S, T> {
             return;
         }
         begin(name);
+        if (step instanceof Step.Apply apply) {
+            prunedJobs().check(this, apply);
+        } else if (step instanceof Step.Delete delete) {
+            PlainJob.forgetDeleted(this, delete);
+        }
         StepTargets.applied(step).ifPresent(child -> pruner().track(attempt, child, pruned, from));
         if (runner().run(attempt, step, tree.singles(), from)) {
             log.addEffect(name.text());

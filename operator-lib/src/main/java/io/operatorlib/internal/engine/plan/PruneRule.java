@@ -93,6 +93,7 @@ final class PruneRule {
         }
         if (child.kind().equals(ChildRecords.JOBS)) {
             forget(child);
+            run.prunedJobs().noteJob(run, child, live);
         } else if (child.kind().equals(ChildRecords.NAMESPACES)) {
             run.records().findUnplanned(run.attempt(), run.tree().singles(), run.from()).stream()
                     .filter(inside ->
@@ -145,6 +146,9 @@ final class PruneRule {
     }
 
     private void forget(ObjectRef child) {
+        if (child.kind().equals(ChildRecords.JOBS)) {
+            run.prunedJobs().noteRecord(run, child);
+        }
         if (run.records().forget(run.attempt(), child, run.from())) {
             run.log().addEffect("Forget " + child);
         }

@@ -130,13 +130,18 @@ final class Pruner {
         ResourceKey key = StepTargets.key(object, kind.get(), from.meta());
         Supplier<JsonObject> json =
                 Suppliers.memoize(() -> objects.desired(object, from).json());
-        boolean watched = owned().anyMatch(selector -> selector.kind().equals(kind.get())
-                && caches.of(selector).covers(key)
-                && ((selector.labels().isEmpty() && selector.fields().isEmpty()) || selector.matches(json.get())));
-        if (!watched && Owners.include(json.get(), from.meta().uid())) {
+        if (!isWatched(kind.get(), key, json)
+                && Owners.include(json.get(), from.meta().uid())) {
             String entry = entry(kind.get(), key, from);
             objects.memory().remember(attempt, keyOf(entry, key), entry, from);
         }
+    }
+
+    /** Tells whether one of the controller's owned selections includes an object. */
+    boolean isWatched(KindRef kind, ResourceKey key, Supplier<JsonObject> json) {
+        return owned().anyMatch(selector -> selector.kind().equals(kind)
+                && caches.of(selector).covers(key)
+                && ((selector.labels().isEmpty() && selector.fields().isEmpty()) || selector.matches(json.get())));
     }
 
     /** The stored form of such a child: {@code Kind.group/namespace/name}, without the resource's own namespace. */

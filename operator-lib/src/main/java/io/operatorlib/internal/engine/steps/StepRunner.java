@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.steps;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.declarations.Declarations;
@@ -9,6 +10,7 @@ import io.operatorlib.internal.declarations.DeclaredHandler;
 import io.operatorlib.internal.engine.attempt.ActionError;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.objects.JobRecord;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.VerifiedApplies;
 import io.operatorlib.internal.engine.objects.WorkloadApplier;
@@ -22,7 +24,9 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.DeleteOptions;
+import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.steps.Step;
 import io.operatorlib.spi.Scheduler;
@@ -37,6 +41,8 @@ import java.util.function.BooleanSupplier;
  * Deletes and patches name the UID of the observed object, so they cannot reach a successor of its name.
  */
 public final class StepRunner<S, T> {
+    private static final KindRef JOBS = BuiltInKinds.of(V1Job.class);
+
     private final List<DeclaredHandler<S, T>> handlers;
     private final Codec codec;
     private final ObjectWriter objects;
@@ -123,6 +129,9 @@ public final class StepRunner<S, T> {
         secrets.checkVolumes(attempt, step, plan, from);
         DesiredObject desired = objects.desired(step.object(), from);
         ObjectRef target = desired.target();
+        if (target.kind().equals(JOBS)) {
+            new JobRecord(objects, attempt, desired, from).withholdTtl();
+        }
         long wanted = Fingerprint.of(desired.json());
         if (verified.confirm(attempt, target, wanted)) {
             writer.unstable().unchanged(attempt.key(), target, NoOpWriteCache.Part.APPLIED);

@@ -118,7 +118,8 @@ final class Claims {
         if (seen.spec().getStorageClassName() == null && volume.getSpec().getStorageClassName() != null) {
             spec.put("storageClassName", volume.getSpec().getStorageClassName()); // the default one, as it was then
         }
-        return plan.patch(self(seen), Map.of("spec", spec));
+        var meta = Map.of("annotations", Map.of("pv.kubernetes.io/bound-by-controller", "yes"));
+        return plan.patch(self(seen), Map.of("metadata", meta, "spec", spec));
     }
 
     /** The API server has checked that the storage class allows it. */

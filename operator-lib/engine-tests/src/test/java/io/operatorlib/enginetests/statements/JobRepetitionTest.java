@@ -1,0 +1,170 @@
+package io.operatorlib.enginetests.statements;
+
+import static io.operatorlib.enginetests.statements.Apps.APP;
+import static io.operatorlib.enginetests.statements.Apps.FINALIZER;
+import static io.operatorlib.enginetests.statements.Apps.job;
+import static io.operatorlib.enginetests.statements.Apps.plainJob;
+import static io.operatorlib.enginetests.statements.Apps.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1JobStatus;
+import io.operatorlib.Controller;
+import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.Rollout;
+import io.operatorlib.enginetests.statements.Apps.Spec;
+import io.operatorlib.enginetests.statements.Apps.Status;
+import io.operatorlib.internal.json.Json;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A Job that has succeeded does not run again merely because it has gone. */
+class JobRepetitionTest {
+    private static final String JOB = "/apis/batch/v1/namespaces/default/jobs/a-job";
+
+    private final Apps apps = new Apps();
+
+    @AfterEach
+    void close() {
+        apps.close();
+    }
+
+    private static V1Job buildJob(Observed<Spec, Status> seen) {
+        return plainJob(seen.childMeta("job"), seen.spec().text());
+    }
+
+    private static V1Job buildExpiringJob(Observed<Spec, Status> seen) {
+        V1Job job = buildJob(seen);
+        Objects.requireNonNull(job.getSpec()).ttlSecondsAfterFinished(3600);
+        return job;
+    }
+
+    private static boolean seesSuccess(Observed<Spec, Status> seen) {
+        return seen.owned(V1Job.class, "a-job")
+                .map(V1Job::getStatus)
+                .map(V1JobStatus::getCompletionTime)
+                .isPresent();
+    }
+
+    private void deleteJob() {
+        apps.cluster.delete(JOB);
+        apps.settle();
+    }
+
+    private long readTtl() {
+        return Json.number(-1, apps.cluster.get(JOB).orElseThrow(), "spec", "ttlSecondsAfterFinished");
+    }
+
+    @Test
+    void aDeletedPlainJobRunsAgainOnlyForAnotherSpec() {
+        apps.start(seen -> plan().apply(buildJob(seen)).prune());
+        apps.declare("a", "import:1");
+
+        deleteJob();
+        assertThat(apps.countJobs()).isOne();
+        assertThat(apps.reconciled("a")).startsWith("True");
+
+        apps.declare("a", "import:2");
+        assertThat(apps.countJobs()).isEqualTo(2);
+    }
+
+    @Test
+    void aPlainJobGetsItsTtlOnlyAfterItsSuccess() {
+        apps.start(seen -> plan().apply(buildExpiringJob(seen)));
+        apps.declare("a", "broken");
+        assertThat(readTtl()).isEqualTo(-1);
+
+        apps.brokenImages.clear();
+        deleteJob();
+
+        assertThat(readTtl()).isEqualTo(3600);
+        deleteJob();
+        assertThat(apps.countJobs()).isEqualTo(2);
+    }
+
+    @Test
+    void theSuccessOfAJobThatNoWatchShowsIsRecorded() {
+        apps.start(Controller.of(APP).reconcile(seen -> plan().apply(buildExpiringJob(seen))));
+
+        apps.declare("a", "import");
+
+        assertThat(readTtl()).isEqualTo(3600);
+    }
+
+    @Test
+    void aRolloutAcceptsTheRecordOfAPlainJob() {
+        apps.start(seen -> plan().apply(buildExpiringJob(seen)));
+        apps.declare("a", "import");
+        deleteJob();
+
+        apps.start(seen -> plan().applyAndWait(Rollout.of(seen, buildExpiringJob(seen))));
+
+        assertThat(apps.countJobs()).isOne();
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void aPlainJobThatThePlanHasDeletedRunsAgain() {
+        apps.start(seen -> seen.spec().text().equals("off")
+                ? seen.owned(V1Job.class, "a-job").map(plan()::delete).orElse(plan())
+                : plan().apply(buildJob(seen)));
+        apps.declare("a", "import");
+
+        apps.declare("a", "off");
+        apps.declare("a", "import");
+
+        assertThat(apps.countJobs()).isEqualTo(2);
+    }
+
+    @Test
+    void aCleanupRunsAPlainJobOnceWhateverTheReconcilerHasRun() {
+        apps.start(Apps.controller()
+                .cleanup(FINALIZER, seen -> plan().apply(buildJob(seen)).waitUntil(false, "the test ends"))
+                .reconcile(seen -> plan().apply(buildJob(seen))));
+        apps.declare("a", "backup");
+        apps.delete("a");
+        assertThat(apps.countJobs()).isEqualTo(2);
+
+        deleteJob();
+
+        assertThat(apps.countJobs()).isEqualTo(2);
+        assertThat(apps.reconciled("a")).contains("the test ends");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "rollout", "oncePer"})
+    void aJobThatReturnsRightAfterItsPruningIsRefused(String form) {
+        apps.start(seen -> {
+            Plan<Status> run = switch (form) {
+                case "plain" -> plan().apply(buildJob(seen));
+                case "rollout" -> plan().apply(job(seen, "import"));
+                default -> plan().apply(job(seen, "import").oncePer("1"));
+            };
+            return (seesSuccess(seen) ? plan() : run).prune();
+        });
+
+        apps.declare("a", "import");
+
+        assertThat(apps.countJobs()).isOne();
+        assertThat(apps.reconciled("a"))
+                .startsWith("False PlanNotStable")
+                .contains("Keep a finished Job in every plan");
+    }
+
+    @Test
+    void aJobThatAnAnnotationTurnsOffAndOnRunsAgain() {
+        apps.start(seen ->
+                (seen.meta().annotations().containsKey("off") ? plan() : plan().apply(job(seen, "import"))).prune());
+        apps.declare("a", "");
+
+        apps.patchMetadata("a", "{'annotations':{'off':''}}");
+        apps.patchMetadata("a", "{'annotations':{'off':null}}");
+
+        assertThat(apps.countJobs()).isEqualTo(2);
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+}

@@ -10,8 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
-/** The folders below a root. The name of each begins with its owner key, and its note is in a file. */
+/** The folders below a root. The name of each begins with its owner key, and its note and its ID are in files. */
 record FileServer(Path root) implements ExternalClient<Folder> {
     @Override
     public Map<String, Folder> list(ExternalCall call) throws IOException {
@@ -20,11 +21,14 @@ record FileServer(Path root) implements ExternalClient<Folder> {
             for (Path folder : owned) {
                 String name =
                         folder.getFileName().toString().substring(call.owner().length());
-                Path note = folder.resolve("NOTE");
-                folders.put(name, new Folder(Files.exists(note) ? Files.readString(note) : ""));
+                folders.put(name, new Folder(read(folder.resolve("NOTE")), read(folder.resolve("ID"))));
             }
         }
         return folders;
+    }
+
+    private static String read(Path file) throws IOException {
+        return Files.exists(file) ? Files.readString(file) : "";
     }
 
     @Override
@@ -32,7 +36,8 @@ record FileServer(Path root) implements ExternalClient<Folder> {
         if (!name.matches("[a-z0-9-]+")) {
             throw new ActionRejectedException("InvalidName", "use only lower-case letters, digits and -");
         }
-        Files.createDirectory(root.resolve(call.owner() + name));
+        Path folder = Files.createDirectory(root.resolve(call.owner() + name));
+        Files.writeString(folder.resolve("ID"), UUID.randomUUID().toString());
         update(call, name, wanted);
     }
 
@@ -44,6 +49,7 @@ record FileServer(Path root) implements ExternalClient<Folder> {
     @Override
     public void delete(ExternalCall call, String name) throws IOException {
         Files.deleteIfExists(root.resolve(call.owner() + name + "/NOTE"));
+        Files.deleteIfExists(root.resolve(call.owner() + name + "/ID"));
         Files.deleteIfExists(root.resolve(call.owner() + name));
     }
 }

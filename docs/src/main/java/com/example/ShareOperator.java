@@ -21,19 +21,21 @@ public final class ShareOperator {
 
     record ShareStatus() {}
 
-    record Folder(String note) {}
+    record Folder(String note, String id) {}
 
     static final Kind<ShareSpec, ShareStatus> SHARE =
             Kind.of("example.com", "v1", "Share", ShareSpec.class, ShareStatus.class);
-    static final ExternalKind<Folder> FOLDER =
-            ExternalKind.of("folder", Folder.class).holdsData();
+    static final ExternalKind<Folder> FOLDER = ExternalKind.of("folder", Folder.class)
+            .comparing(Folder::note)
+            .holdsData()
+            .identifiedBy(Folder::id);
 
     private ShareOperator() {}
 
     static Plan<ShareStatus> reconcile(Observed<ShareSpec, ShareStatus> seen) {
         var plan = Plan.of(new ShareStatus());
         for (String name : seen.spec().folders()) {
-            plan = plan.apply(FOLDER, name, new Folder(seen.spec().note()));
+            plan = plan.apply(FOLDER, name, new Folder(seen.spec().note(), ""));
         }
         return plan.prune(FOLDER).condition(Condition.ready(true, "Created", "all folders exist"));
     }

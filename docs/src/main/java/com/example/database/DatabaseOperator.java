@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * because PostgreSQL refuses to drop the role that owns the database. The condition {@code Reconciled} names the database.
  *
  * <p>To end the deletion, drop the database yourself. If you want to keep it, connect to it as a superuser, and give it and its tables to
- * another role with {@code REASSIGN OWNED}. Do not rename it back: the cleanup has already ended, so the library would drop the database
- * without a backup.
+ * another role with {@code REASSIGN OWNED}. If you rename it back, the library reports {@code ObjectUnknown} and leaves it alone, because
+ * the cleanup has ended without a backup.
  */
 final class DatabaseOperator {
     /** @param server the name of a Secret with the keys {@code url}, {@code user} and {@code password} of an administrator */

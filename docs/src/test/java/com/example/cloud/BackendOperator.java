@@ -25,7 +25,8 @@ final class BackendOperator {
 
     record BackendStatus() {}
 
-    record Queue(@Nullable Integer visibilitySeconds) {}
+    /** A queue has no ID, but AWS lists the time of its creation. */
+    record Queue(@Nullable Integer visibilitySeconds, String created) {}
 
     /** AWS chooses the state. */
     record Cache(int nodes, String state) {}
@@ -35,7 +36,8 @@ final class BackendOperator {
 
     static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class)
             .comparedBy(BackendOperator::compareQueues)
-            .holdsData();
+            .holdsData()
+            .identifiedBy(Queue::created);
     static final ExternalKind<Cache> CACHE =
             ExternalKind.of("cache", Cache.class).holdsNoData().comparedBy(BackendOperator::compareCaches);
 
@@ -56,7 +58,7 @@ final class BackendOperator {
     static Plan<BackendStatus> reconcile(Observed<BackendSpec, BackendStatus> seen) {
         BackendSpec spec = seen.spec();
         return Plan.of(new BackendStatus())
-                .apply(QUEUE, spec.name(), new Queue(spec.visibilitySeconds()))
+                .apply(QUEUE, spec.name(), new Queue(spec.visibilitySeconds(), ""))
                 .apply(CACHE, spec.name(), new Cache(spec.cacheNodes(), ""))
                 .prune(CACHE)
                 .condition(Condition.ready(true, "Provisioned", "the queue and the cache are usable"));

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 /** The queues of SQS that have the owner's tag. */
 record SqsQueues(Aws sqs) implements ExternalClient<Queue> {
     private static final String VISIBILITY = "VisibilityTimeout";
+    private static final String CREATED = "CreatedTimestamp";
 
     /** The most that SQS returns at once. */
     private static final int PAGE = 1000;
@@ -30,9 +31,9 @@ record SqsQueues(Aws sqs) implements ExternalClient<Queue> {
                 JsonObject attributes = sqs.send(
                                 call,
                                 "GetQueueAttributes",
-                                Map.of("QueueUrl", url, "AttributeNames", List.of(VISIBILITY)))
+                                Map.of("QueueUrl", url, "AttributeNames", List.of(VISIBILITY, CREATED)))
                         .getAsJsonObject("Attributes");
-                queues.put(queue.getKey(), new Queue(attributes.get(VISIBILITY).getAsInt()));
+                queues.put(queue.getKey(), new Queue(attributes.get(VISIBILITY).getAsInt(), attributes.get(CREATED).getAsString()));
             }
         }
         return queues;

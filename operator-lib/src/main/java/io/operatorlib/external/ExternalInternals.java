@@ -53,6 +53,11 @@ public final class ExternalInternals {
         return kind.statesContent();
     }
 
+    /** Tells whether a kind holds data, and has neither {@link ExternalKind#identifiedBy} nor {@link ExternalKind#withoutIds}. */
+    public static boolean lacksStatementOnIds(ExternalKind<?> kind) {
+        return kind.lacksStatementOnIds();
+    }
+
     /** The ID of a listed value; empty without {@link ExternalKind#identifiedBy}, or if the ID is not known yet. */
     public static Optional<String> findId(ExternalKind<?> kind, Object listed) {
         return kind.findId(listed);

@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
  * A kind of objects in an external system. An object has a name, and a value that describes it. An immutable value.
  *
  * <pre>{@code
- * record Queue(int partitions) {}
+ * record Queue(int partitions, String id) {}
  *
- * static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class).holdsData();
+ * static final ExternalKind<Queue> QUEUE =
+ *         ExternalKind.of("queue", Queue.class).comparing(Queue::partitions).holdsData().identifiedBy(Queue::id);
  * }</pre>
  *
- * <p>Each kind needs either {@link #holdsData} or {@link #holdsNoData}.
+ * <p>Each kind needs either {@link #holdsData} or {@link #holdsNoData}. One with data also needs either {@link #identifiedBy} or {@link #withoutIds}.
  *
  * <p>The comparison and the options count only on the value that {@link ExternalSystem#kind} gets, and not on one in a plan.
  *
@@ -28,6 +29,7 @@ public final class ExternalKind<D> {
     private enum Content {
         UNSTATED,
         DATA,
+        DATA_WITHOUT_IDS,
         NO_DATA
     }
 
@@ -113,16 +115,18 @@ public final class ExternalKind<D> {
 
     /**
      * Declares that an empty object cannot replace a lost one, as for a database. The resource then remembers each object that it applies,
-     * and a user has to decide on two writes:
+     * and a user has to decide on these writes:
      *
      * <ul>
      *   <li>An object that was usable and is now missing is not created again. The step fails with the reason {@code ObjectLost}.
      *   <li>An object that the resource has never applied is not pruned, because the resource may come from an older backup. The step
      *       fails with {@code ObjectUnknown}.
+     *   <li>An object that was missing when a cleanup of the controller ended, and has returned, is not deleted with the resource, because
+     *       that cleanup could not back it up. This step fails with {@code ObjectUnknown} too.
      * </ul>
      *
-     * <p>{@link ExternalSystem#keptIf} decides whether the deletion of the resource deletes its objects. If others can create an object again, as
-     * a producer does with a topic of Kafka, also call {@link #identifiedBy}.
+     * <p>{@link ExternalSystem#keptIf} decides whether the deletion of the resource deletes its objects. After this call, also call
+     * {@link #identifiedBy}, or {@link #withoutIds} if the system has no IDs.
      *
      * <p>You can add this call for running resources, and it then protects each listed object. The records contain a hash of the kind's name and of
      * the owner key, so keep both in later releases. A resource notices no loss if it is created again without its annotations. After a reverted removal
@@ -162,12 +166,26 @@ public final class ExternalKind<D> {
      * @throws IllegalStateException if {@link #holdsData} has not been called
      */
     public ExternalKind<D> identifiedBy(Function<D, ?> function) {
-        if (!hasData()) {
-            throw new IllegalStateException(
-                    "identifiedBy(...) protects data: call holdsData() first for the kind " + name);
-        }
+        requireData("identifiedBy(...)");
         return new ExternalKind<>(
-                name, type, comparison, content, Objects.requireNonNull(function), continuesAfterRefusal);
+                name, type, comparison, Content.DATA, Objects.requireNonNull(function), continuesAfterRefusal);
+    }
+
+    /**
+     * Declares that the system shows nothing that tells an object from an earlier one with the same name: no ID, and no time of creation.
+     * The library then notices a loss only if a listing lacks the object. Prefer {@link #identifiedBy} wherever the system allows it.
+     *
+     * @throws IllegalStateException if {@link #holdsData} has not been called
+     */
+    public ExternalKind<D> withoutIds() {
+        requireData("withoutIds()");
+        return new ExternalKind<>(name, type, comparison, Content.DATA_WITHOUT_IDS, null, continuesAfterRefusal);
+    }
+
+    private void requireData(String call) {
+        if (!hasData()) {
+            throw new IllegalStateException(call + " is about data: call holdsData() first for the kind " + name);
+        }
     }
 
     /**
@@ -203,7 +221,11 @@ public final class ExternalKind<D> {
     }
 
     boolean hasData() {
-        return content == Content.DATA;
+        return content == Content.DATA || content == Content.DATA_WITHOUT_IDS;
+    }
+
+    boolean lacksStatementOnIds() {
+        return content == Content.DATA && id == null;
     }
 
     boolean statesContent() {

@@ -92,6 +92,14 @@ public final class DeclarationChecks {
                       ExternalKind.of("%1$s", %3$s.class).holdsNoData()  // if one is lost, the operator creates it again, as a permission needs\
                     """.formatted(kind, system.name(), kind.type().getSimpleName()));
         }
+        if (ExternalInternals.lacksStatementOnIds(kind)) {
+            throw new IllegalArgumentException(
+                    """
+                    the kind %s of %s holds data, but does not say how to notice that somebody has deleted an object and created it again. Choose one:
+                      .holdsData().identifiedBy(%s::id)  // the system lists an ID or a time of creation; if that changes, the operator stops and asks
+                      .holdsData().withoutIds()  // the system lists neither, so the new object passes for the old one\
+                    """.formatted(kind, system.name(), kind.type().getSimpleName()));
+        }
         if (ExternalInternals.holdsData(kind) && system.keptIf().isEmpty()) {
             throw new IllegalArgumentException(
                     """

@@ -1,10 +1,17 @@
 package io.operatorlib.internal.formats;
 
+import com.google.common.base.Splitter;
 import com.google.gson.JsonPrimitive;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The stored format of what a resource remembers about the external objects of one kind that holds data: one remembered value for each
- * object, and a second one if the kind names its ID. The keys have a form that all releases hide from the reconciler.
+ * object, and a second one if the kind names its ID. A deleted resource can have one more, for the objects that its cleanups have missed. The keys have a form that all releases hide from the reconciler.
  *
  * @param prefix of all keys of the kind
  * @param owner the resource's key in the system. A copy of the resource with another key has other objects, and so other records
@@ -22,6 +29,11 @@ public record DataRecords(String prefix, String owner) {
     public static final String COMMON_PREFIX = TOPIC + "-";
 
     private static final String ID = "id-";
+
+    private static final String MISSED = "missed-";
+
+    /** Stands for more missed objects than one value has room for. */
+    private static final String ALL = "*";
 
     private static final int HALF_HASH = 8;
 
@@ -42,6 +54,38 @@ public record DataRecords(String prefix, String owner) {
         return prefix + ID + hashName(name);
     }
 
+    /** The key of the objects that were {@link #LISTED}, but missing when a cleanup ended. Its value has their hashes, with commas between. */
+    public String keyOfMissed() {
+        return prefix + MISSED + hashName("");
+    }
+
+    /**
+     * The value for {@link #keyOfMissed} at the end of a cleanup; empty if no object was ever missed. It keeps what earlier cleanups have missed.
+     *
+     * @param listed the names of the objects that exist now
+     */
+    public String addMissed(Map<String, String> remembered, Collection<String> listed) {
+        Set<String> present = listed.stream().map(this::keyOf).collect(Collectors.toSet());
+        var missed = new TreeSet<>(readMissed(remembered));
+        remembered.forEach((key, value) -> {
+            if (key.startsWith(prefix) && value.equals(LISTED) && !present.contains(key)) {
+                missed.add(key.substring(prefix.length()));
+            }
+        });
+        String value = String.join(",", missed);
+        return missed.contains(ALL) || value.length() > Remembered.LONGEST_VALUE ? ALL : value;
+    }
+
+    /** Tells whether a cleanup has ended without this object. */
+    public boolean isMissed(Map<String, String> remembered, String name) {
+        List<String> missed = readMissed(remembered);
+        return !missed.isEmpty() && (missed.contains(ALL) || missed.contains(hashName(name)));
+    }
+
+    private List<String> readMissed(Map<String, String> remembered) {
+        return Splitter.on(',').omitEmptyStrings().splitToList(remembered.getOrDefault(keyOfMissed(), ""));
+    }
+
     /** It is the whole hash, because half of it would be the same for two of some thousand names too often. */
     private String hashName(String name) {
         String hash = Remembered.hash(new JsonPrimitive(owner + "\n" + name));
@@ -60,6 +104,6 @@ public record DataRecords(String prefix, String owner) {
 
     /** Tells whether a remembered value is such a record, of any kind. */
     public static boolean isRecord(String key, String value) {
-        return isKeyOfId(key) || (key.startsWith(COMMON_PREFIX) && (value.equals(PLANNED) || value.equals(LISTED)));
+        return isKeyOfId(key) || (key.startsWith(COMMON_PREFIX) && (value.equals(PLANNED) || value.equals(LISTED) || key.contains("-" + MISSED)));
     }
 }

@@ -48,7 +48,7 @@ class CorrectShapesTest {
 
     private static final Kind<Spec, Status> APP = Kind.of("example.com", "v1", "App", Spec.class, Status.class);
     private static final ExternalKind<Queue> QUEUE =
-            ExternalKind.of("queue", Queue.class).holdsData();
+            ExternalKind.of("queue", Queue.class).holdsData().withoutIds();
     private static final ControllerOptions PLAIN = ControllerOptions.of(APP).plainStatus();
 
     private static Operator operator(Controller<Spec, Status> controller) {

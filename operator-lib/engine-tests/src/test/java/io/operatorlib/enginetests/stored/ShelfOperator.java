@@ -38,7 +38,7 @@ final class ShelfOperator {
      * @param boxes the external system: for each resource, the IDs of its boxes by their names
      */
     static Operator create(boolean identified, Map<String, Map<String, String>> boxes, Consumer<String> actions) {
-        var plain = ExternalKind.of("box", Box.class).comparing(Box::open).holdsData();
+        var plain = ExternalKind.of("box", Box.class).comparing(Box::open).holdsData().withoutIds();
         ExternalKind<Box> box = identified ? plain.identifiedBy(Box::id) : plain;
         var system = ExternalSystem.of(SHELF, "example.com/boxes", meta -> meta.name())
                 .kind(box, new Boxes(boxes, actions))

@@ -106,7 +106,7 @@ class ComparedObjectsTest {
 
     @Test
     void aLostObjectThatIsRestoredGetsThePasswordAgain() {
-        Cloud cloud = create(COMPARED.holdsData(), /* withPassword= */ true);
+        Cloud cloud = create(COMPARED.holdsData().withoutIds(), /* withPassword= */ true);
         awaitReady(cloud);
         Database backup = cloud.databases().objects().remove(NAME);
         awaitStatus(cloud, "ObjectLost");
@@ -119,7 +119,7 @@ class ComparedObjectsTest {
 
     @Test
     void eachOfSeveralRestoredObjectsGetsThePasswordAgain() {
-        Cloud cloud = create(COMPARED.holdsData(), /* withPassword= */ true);
+        Cloud cloud = create(COMPARED.holdsData().withoutIds(), /* withPassword= */ true);
         cloud.cluster().edit(Cloud.APP, "a", spec -> new Cloud.Spec(List.of("orders", "stock"), 1, null));
         awaitReady(cloud);
         var backup = Map.copyOf(cloud.databases().objects());
@@ -156,7 +156,7 @@ class ComparedObjectsTest {
 
     @Test
     void anObjectThatVanishesBeforeItWasUsableIsCreatedAgain() {
-        Cloud cloud = create(COMPARED.holdsData(), /* withPassword= */ false);
+        Cloud cloud = create(COMPARED.holdsData().withoutIds(), /* withPassword= */ false);
         awaitStatus(cloud, "is usable: busy");
 
         cloud.databases().objects().clear();
@@ -166,7 +166,7 @@ class ComparedObjectsTest {
 
     @Test
     void anObjectThatVanishesDuringAnUpdateIsLost() {
-        Cloud cloud = create(COMPARED.holdsData(), /* withPassword= */ false);
+        Cloud cloud = create(COMPARED.holdsData().withoutIds(), /* withPassword= */ false);
         awaitReady(cloud);
         resize(cloud);
         awaitStatus(cloud, "is usable: busy");

@@ -40,7 +40,7 @@ class DataObjectsTest {
 
     @BeforeEach
     void declareData() {
-        broker.queueKind = QUEUE.holdsData();
+        broker.queueKind = QUEUE.holdsData().withoutIds();
         broker.reconciler = seen -> Broker.planQueues(seen).prune(QUEUE);
     }
 
@@ -231,7 +231,7 @@ class DataObjectsTest {
         broker.start();
         broker.declare("a", 1, "in", "out");
 
-        restartWith(QUEUE.holdsData());
+        restartWith(QUEUE.holdsData().withoutIds());
         assertThat(readRecords().values()).containsExactly("listed", "listed");
         assertThat(broker.warnings()).isEmpty();
         assertThat(broker.writes()).containsExactly("create in", "create out");
@@ -245,7 +245,7 @@ class DataObjectsTest {
         broker.queueKind = QUEUE;
         broker.start();
         broker.declare("a", 1, "in");
-        restartWith(QUEUE.holdsData()
+        restartWith(QUEUE.holdsData().withoutIds()
                 .comparedBy((found, wanted) -> Comparison.asWanted().waitIf(true, "stopped")));
 
         lose("in");
@@ -302,7 +302,7 @@ class DataObjectsTest {
         broker.start();
         broker.declare("a", 1, "in");
         broker.declare("a", 0, "in");
-        restartWith(QUEUE.holdsData());
+        restartWith(QUEUE.holdsData().withoutIds());
 
         lose("in");
         broker.declare("a", 1, "in");
@@ -350,9 +350,9 @@ class DataObjectsTest {
         var namesake = ExternalKind.of("queue", Broker.User.class);
         var system = ExternalSystem.of(TENANT, "example.com/broker", Meta::name);
 
-        assertThatThrownBy(() -> system.kind(QUEUE.holdsData(), broker.queues).kind(namesake, broker.users))
+        assertThatThrownBy(() -> system.kind(QUEUE.holdsData().withoutIds(), broker.queues).kind(namesake, broker.users))
                 .hasMessageContaining("give each its own name");
-        assertThatThrownBy(() -> system.kind(namesake, broker.users).kind(QUEUE.holdsData(), broker.queues))
+        assertThatThrownBy(() -> system.kind(namesake, broker.users).kind(QUEUE.holdsData().withoutIds(), broker.queues))
                 .hasMessageContaining("give each its own name");
     }
 

@@ -84,7 +84,7 @@ class DeletedResourcesTest {
 
     @Test
     void aResourceWithoutObjectsWaitsIfAKindOfItsSystemHoldsData() {
-        broker.queueKind = QUEUE.holdsData();
+        broker.queueKind = QUEUE.holdsData().withoutIds();
         broker.reconciler = seen -> Plan.of(new Status(0));
         broker.start();
         broker.declare("a", 1);

@@ -84,7 +84,7 @@ class RefusedDeletionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void pruningEnds(boolean holdsData) {
-        broker.queueKind = holdsData ? broker.queueKind.holdsData() : broker.queueKind;
+        broker.queueKind = holdsData ? broker.queueKind.holdsData().withoutIds() : broker.queueKind;
         createBoth();
 
         broker.declare("a", 1);

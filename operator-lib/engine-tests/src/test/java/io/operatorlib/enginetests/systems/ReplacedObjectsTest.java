@@ -39,7 +39,7 @@ class ReplacedObjectsTest {
     private static final String PATH = "/apis/broker.example.com/v1/namespaces/default/apps/a";
     private static final String RECORDS = "remembered.operatorlib.io/child.data-";
     private static final ExternalKind<Topic> TOPIC =
-            ExternalKind.of("topic", Topic.class).comparing(Topic::partitions).holdsData();
+            ExternalKind.of("topic", Topic.class).comparing(Topic::partitions).holdsData().withoutIds();
     private static final Topic OF_PRODUCER = new Topic(1, "of the producer");
 
     private final Sim sim = Sim.seeded(1);

@@ -45,17 +45,26 @@ class StatementsOnDataTest {
     @Test
     void aSystemWithDataAndWithoutAStatementIsRefusedWithBothChoices() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> build(createSystem(QUEUE.holdsData())))
+                .isThrownBy(() -> build(createSystem(QUEUE.holdsData().withoutIds())))
                 .withMessageContainingAll(
                         "the deletion of a Tenant", "keptIf(resource -> true)", "keptIf(resource -> false)");
+    }
+
+    @Test
+    void aKindWithDataAndWithoutAStatementOnIdsIsRefusedWithBothChoices() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> build(createSystem(QUEUE.holdsData()).keptIf(tenant -> true)))
+                .withMessageContainingAll(
+                        "the kind queue of example.com/broker", ".holdsData().identifiedBy(Queue::id)", ".holdsData().withoutIds()");
     }
 
     @Test
     void eitherChoiceIsAccepted() {
         assertThatNoException().isThrownBy(() -> {
             build(createSystem(QUEUE.holdsNoData()));
-            build(createSystem(QUEUE.holdsData()).keptIf(tenant -> true));
-            build(createSystem(QUEUE.holdsData()).keptIf(tenant -> false));
+            build(createSystem(QUEUE.holdsData().identifiedBy(Queue::size)).keptIf(tenant -> true));
+            build(createSystem(QUEUE.holdsData().withoutIds()).keptIf(tenant -> true));
+            build(createSystem(QUEUE.holdsData().withoutIds()).keptIf(tenant -> false));
         });
     }
 
@@ -64,5 +73,6 @@ class StatementsOnDataTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> QUEUE.holdsNoData().identifiedBy(Queue::size))
                 .withMessageContaining("call holdsData() first");
+        assertThatIllegalStateException().isThrownBy(QUEUE::withoutIds).withMessageContaining("call holdsData() first");
     }
 }

@@ -34,7 +34,7 @@ class TakeoverTest {
     private static final Kind<Spec, Status> RESOURCE =
             Kind.of("broker.example.com", "v1", "Topic", Spec.class, Status.class);
     private static final ExternalKind<Topic> TOPIC =
-            ExternalKind.of("topic", Topic.class).comparing(Topic::partitions).holdsData();
+            ExternalKind.of("topic", Topic.class).comparing(Topic::partitions).holdsData().withoutIds();
 
     private record Topics(Map<String, Topic> all) implements ExternalClient<Topic> {
         @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * {@code listed}, and counts only beside it. So a user who removes that one record accepts both a missing and a replaced object.
  *
  * <p><b>Guarantees.</b> A missing object with the record {@code listed} is not created, one with another ID gets no update, and an object without a record is not pruned.
- * Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
+ * An object that was missing at the end of a cleanup is not deleted with its resource. Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
  *
  * @param deletesAll whether the resource is deleted with all its objects, even unknown ones
  * @param owner the key by which the system lists the objects of the resource
@@ -110,17 +110,31 @@ record DataGuard(
                 /* prunes= */ false);
     }
 
+    /** Adds the record of the objects that a cleanup could not back up, because the listing lacks them. */
+    void recordMissed(Collection<String> listed, Map<String, @Nullable String> changes) {
+        String missed = ExternalInternals.holdsData(kind) ? format.addMissed(remembered, listed) : "";
+        if (!missed.isEmpty() && !missed.equals(remembered.get(format.keyOfMissed()))) {
+            changes.put(format.keyOfMissed(), missed);
+        }
+    }
+
     boolean mayPrune(String name) {
-        return !keepsRecords() || remembered.containsKey(format.keyOf(name));
+        if (!ExternalInternals.holdsData(kind)) {
+            return true;
+        }
+        return deletesAll ? !format.isMissed(remembered, name) : remembered.containsKey(format.keyOf(name));
     }
 
     /** @param names those that may not be pruned */
     Step.RefuseExternal refusePruning(List<String> names) {
+        String why = deletesAll
+                ? "it was missing when a cleanup of this resource ended, so it may have no last backup: save its data, and then delete it by hand,"
+                        + " or remove the annotation " + Remembered.annotation(format.keyOfMissed()) + " from this resource"
+                : "this resource has no record of it, so it may be newer than a restored resource: add it to the spec, or delete it by hand";
         return new Step.RefuseExternal(
                 "the deletion of the " + kind + " " + names.get(0),
                 StepRefusedException.OBJECT_UNKNOWN,
-                "this resource has no record of it, so it may be newer than a restored resource: add it to the spec, or delete it by hand"
-                        + (names.size() > 1 ? ". The same holds for " + (names.size() - 1) + " more" : ""),
+                why + (names.size() > 1 ? ". The same holds for " + (names.size() - 1) + " more" : ""),
                 /* prunes= */ true);
     }
 

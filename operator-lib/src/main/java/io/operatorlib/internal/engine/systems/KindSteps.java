@@ -88,6 +88,11 @@ final class KindSteps<S, T, D> {
         }
     }
 
+    /** Adds the change of the records that is needed before a cleanup ends. */
+    void addMissed(Map<String, @Nullable String> changes) {
+        guard.recordMissed(listed.keySet(), changes);
+    }
+
     private D findListed(String name) {
         return kind.type().cast(Objects.requireNonNull(listed.get(name)));
     }

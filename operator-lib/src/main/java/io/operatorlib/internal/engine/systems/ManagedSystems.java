@@ -12,15 +12,19 @@ import io.operatorlib.internal.declarations.DeclaredPoll;
 import io.operatorlib.internal.engine.attempt.MissingAnswers;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
+import io.operatorlib.internal.external.Listing;
+import io.operatorlib.internal.steps.Step;
 import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The kinds of external objects of one running controller. */
 public final class ManagedSystems<S, T> {
@@ -110,8 +114,19 @@ public final class ManagedSystems<S, T> {
                 from,
                 Suppliers.memoize(() -> findSecrets(seen)),
                 answers.findFailed(seen).or(() -> answers.findPending(seen)));
-        return ValueInternals.replace(
-                plan, unknown.isPresent() ? null : plan.status(), expansion.expandAll(ValueInternals.stepsOf(plan)));
+        var steps = new ArrayList<>(expansion.expandAll(ValueInternals.stepsOf(plan)));
+        if (seen.deleting() && !earlier.isEmpty()) {
+            recordMissed(from).ifPresent(steps::add);
+        }
+        return ValueInternals.replace(plan, unknown.isPresent() ? null : plan.status(), steps);
+    }
+
+    /** The last step of an author's cleanup. That cleanup never runs again, so it cannot back up an object that returns afterwards. */
+    private Optional<Step> recordMissed(Snapshot<S, T> from) {
+        var changes = new HashMap<String, @Nullable String>();
+        findNeeded(from.seen())
+                .forEach(kind -> new KindSteps<>(kind, from, Listing.of(from.seen(), kind.kind()).orElseThrow()).addMissed(changes));
+        return changes.isEmpty() ? Optional.empty() : Optional.of(new Step.RecordExternal(changes, /* prunes= */ false));
     }
 
     /** All kinds; for a deleted resource, those whose objects are still to be deleted. */

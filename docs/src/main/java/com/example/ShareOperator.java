@@ -54,8 +54,8 @@ public final class ShareOperator {
     }
 
     /** The cluster, the namespace and the name. None of them can contain the separator. */
-    private static String prefix(Meta share) {
-        return "local_" + share.namespace() + "_" + share.name() + "_";
+    private static String prefix(String cluster, Meta share) {
+        return cluster + "_" + share.namespace() + "_" + share.name() + "_";
     }
 }
 // endregion

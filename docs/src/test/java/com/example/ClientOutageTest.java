@@ -100,7 +100,7 @@ class ClientOutageTest {
     }
 
     private static Operator operator(Client client) {
-        var notes = ExternalSystem.of(BOARD, "example.com/notes", meta -> "boards/" + meta.key())
+        var notes = ExternalSystem.withUniqueKeys(BOARD, "example.com/notes", meta -> "boards/" + meta.key())
                 .kind(NOTE, client);
         return Operator.named("boards")
                 .crd(Crd.hub(BOARD))

@@ -264,6 +264,7 @@ abstract class OperatorParts {
     }
 
     RunningOperator serve(OperatorEnvironment environment) {
+        DeclarationChecks.requireClusterName(controllers(), environment);
         requireWebhookServer();
         EngineSettings settings = engineSettingsInPod(); // throws before anything has started
         LeaderElection here = electionInPod();
@@ -289,6 +290,7 @@ abstract class OperatorParts {
     }
 
     RunningOperator start(OperatorEnvironment environment) {
+        DeclarationChecks.requireClusterName(controllers(), environment);
         // this method runs no webhook server, but the CRDs must still refer to one
         LeaderElection by = chosenElection();
         return start(engineSettings(by, false).withoutSources(), by, environment, crd -> declared(conversion(), crd));

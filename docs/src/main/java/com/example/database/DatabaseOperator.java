@@ -73,10 +73,10 @@ final class DatabaseOperator {
 
     private DatabaseOperator() {}
 
-    /** @param cluster a name that no other Kubernetes cluster uses on the same servers */
-    static Operator operator(String cluster, ExternalClient<Role> roles, ExternalClient<Catalog> catalogs) {
+    static Operator operator(ExternalClient<Role> roles, ExternalClient<Catalog> catalogs) {
         // region external-system
-        var postgres = ExternalSystem.of(DATABASE, "example.com/postgres", meta -> cluster + "/databases/" + meta.key())
+        var postgres = ExternalSystem.of(
+                        DATABASE, "example.com/postgres", (cluster, meta) -> cluster + "/databases/" + meta.key())
                 .credentials(database -> database.spec().server())
                 .kind(ROLE, roles)
                 .kind(CATALOG, catalogs)

@@ -78,10 +78,9 @@ final class RemoteSiteOperator {
 
     private RemoteSiteOperator() {}
 
-    /** @param hub a name of the operator's own cluster, which no other cluster uses with the same targets */
-    static Operator operator(String hub, ExternalClient<Page> pages, ExternalClient<Web> webs) {
+    static Operator operator(ExternalClient<Page> pages, ExternalClient<Web> webs) {
         // region remote-system
-        var clusters = ExternalSystem.of(SITE, "example.com/remote", meta -> hub + "/remotesites/" + meta.key())
+        var clusters = ExternalSystem.of(SITE, "example.com/remote", (hub, meta) -> hub + "/remotesites/" + meta.key())
                 .credentials(site -> site.spec().cluster())
                 .server(site -> site.meta().namespace() + "/" + site.spec().cluster())
                 .kind(PAGE, pages)

@@ -65,12 +65,11 @@ final class BackendOperator {
     }
 
     /**
-     * @param cluster the name of the Kubernetes cluster
      * @param interval between two listings
      * @param listingDelay SQS may need a minute to list a new queue
      */
-    static Operator operator(String cluster, Aws sqs, Aws dax, Duration interval, Duration listingDelay) {
-        var aws = ExternalSystem.of(BACKEND, "example.com/aws", meta -> cluster + "/backends/" + meta.key())
+    static Operator operator(Aws sqs, Aws dax, Duration interval, Duration listingDelay) {
+        var aws = ExternalSystem.of(BACKEND, "example.com/aws", (cluster, meta) -> cluster + "/backends/" + meta.key())
                 .kind(QUEUE, new SqsQueues(sqs))
                 .kind(CACHE, new DaxCaches(dax))
                 .keptIf(backend -> false)

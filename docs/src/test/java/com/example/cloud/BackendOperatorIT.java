@@ -57,9 +57,9 @@ class BackendOperatorIT {
         sendToSqs("ListQueues", Map.of());
         describeCaches();
         running = BackendOperator.operator(
-                        "east", count(moto.sqs()), count(moto.dax()), Duration.ofMillis(500), Duration.ofMillis(100))
+                        count(moto.sqs()), count(moto.dax()), Duration.ofMillis(500), Duration.ofMillis(100))
                 .withoutHttpServer()
-                .serve(OperatorEnvironment.of(server.as(Caller.ADMIN)));
+                .serve(OperatorEnvironment.of(server.as(Caller.ADMIN)).clusterName("east"));
         await(() -> assertThat(running.ready()).as("%s", running.problems()).isTrue());
     }
 

@@ -33,7 +33,11 @@ record SqsQueues(Aws sqs) implements ExternalClient<Queue> {
                                 "GetQueueAttributes",
                                 Map.of("QueueUrl", url, "AttributeNames", List.of(VISIBILITY, CREATED)))
                         .getAsJsonObject("Attributes");
-                queues.put(queue.getKey(), new Queue(attributes.get(VISIBILITY).getAsInt(), attributes.get(CREATED).getAsString()));
+                queues.put(
+                        queue.getKey(),
+                        new Queue(
+                                attributes.get(VISIBILITY).getAsInt(),
+                                attributes.get(CREATED).getAsString()));
             }
         }
         return queues;

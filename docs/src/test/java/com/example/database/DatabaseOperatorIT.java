@@ -71,14 +71,15 @@ class DatabaseOperatorIT {
         started.push(Servers.controllerManager(admin, "namespace")
                 .log(folder.resolve("log"))
                 .start());
-        Operator operator = DatabaseOperator.operator("east", new PostgresRoles(), new PostgresCatalogs());
+        Operator operator = DatabaseOperator.operator(new PostgresRoles(), new PostgresCatalogs());
         Command.of(Programs.kubectl(), "--kubeconfig", admin, "create", "--validate=false", "-f", "-")
                 .input(BINDING.formatted("") + BINDING.formatted("-plans") + operator.rbacManifests())
                 .run()
                 .successful();
         Path limited = Files.writeString(
                 folder.resolve("operator"), server.kubeconfig().replace("{token:", "{as: operator, token:"));
-        running = operator.start(OperatorEnvironment.of(KubeApis.fromKubeconfig(limited), scheduler));
+        running = operator.start(OperatorEnvironment.of(KubeApis.fromKubeconfig(limited), scheduler)
+                .clusterName("east"));
         started.push(() -> running.stop(Duration.ofSeconds(10)));
         await(() -> assertThat(running.ready()).as("%s", running.problems()).isTrue());
     }

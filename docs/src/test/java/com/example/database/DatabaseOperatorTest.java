@@ -51,7 +51,7 @@ class DatabaseOperatorTest {
     private static Observed.Builder<DatabaseSpec, DatabaseStatus> shop() {
         var login =
                 new V1Secret().metadata(new V1ObjectMeta().name("shop-login").uid("1"));
-        var operator = DatabaseOperator.operator("test", new InMemoryObjects<>(), new InMemoryObjects<>());
+        var operator = DatabaseOperator.operator(new InMemoryObjects<>(), new InMemoryObjects<>());
         return Observed.by(operator, DATABASE, "default", "shop", SPEC).owned(V1Secret.class, List.of(login));
     }
 

@@ -52,8 +52,9 @@ class FrozenServerIT {
     @Test
     void anEditReachesItsChildAndTheServerGetsNoStormOfConnections(@TempDir Path data) throws Exception {
         try (var postgres = new PostgresServer(data)) {
-            RunningOperator running = DatabaseOperator.operator("east", new PostgresRoles(), new PostgresCatalogs())
-                    .start(OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler));
+            RunningOperator running = DatabaseOperator.operator(new PostgresRoles(), new PostgresCatalogs())
+                    .start(OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler)
+                            .clusterName("east"));
             try {
                 Await.until("the operator is ready", running::ready);
                 createAll(postgres);

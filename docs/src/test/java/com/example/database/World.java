@@ -19,9 +19,7 @@ record World(SimCluster cluster, InMemoryObjects<Role> roles, InMemoryObjects<Ca
         var simulatedRoles = SimulatedKind.of(sim, ROLE, roles);
         var simulatedCatalogs = SimulatedKind.of(sim, CATALOG, catalogs);
         var cluster = SimCluster.running(
-                sim,
-                ports -> DatabaseOperator.operator(
-                        "test", simulatedRoles.client(ports), simulatedCatalogs.client(ports)));
+                sim, ports -> DatabaseOperator.operator(simulatedRoles.client(ports), simulatedCatalogs.client(ports)));
         return new World(cluster, roles, catalogs);
     }
 }

@@ -300,7 +300,9 @@ class NativeImageNightly {
     @Test
     void anExternalObjectIsCreatedUpdatedAndDeleted() throws IOException {
         Path server = Files.createDirectories(node.folder().resolve("target/server"));
-        start(Form.NATIVE, "share");
+        started.add(connect(Form.NATIVE, "share")
+                .env("OPERATORLIB_CLUSTER", "local")
+                .start());
         for (String note : List.of("first", "second")) {
             node.apply(resource("Share", "team", "folders: [docs], note: " + note));
             await(() ->

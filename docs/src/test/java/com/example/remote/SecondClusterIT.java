@@ -166,8 +166,9 @@ class SecondClusterIT {
     void aSiteLivesInTheOtherClusterAndEachClusterOfAFleetPullsFromTheOther() throws Exception {
         var connect = Clusters.connections();
         Operator operator =
-                RemoteSiteOperator.operator("hub", RemoteSiteOperator.pages(connect), RemoteSiteOperator.webs(connect));
-        stopLater(operator.start(OperatorEnvironment.of(KubeApis.fromKubeconfig(hub.admin()), Schedulers.system())));
+                RemoteSiteOperator.operator(RemoteSiteOperator.pages(connect), RemoteSiteOperator.webs(connect));
+        stopLater(operator.start(OperatorEnvironment.of(KubeApis.fromKubeconfig(hub.admin()), Schedulers.system())
+                .clusterName("hub")));
         hub.apply(secret("east", "kubeconfig", createAccount(other, "first")));
 
         converges();

@@ -36,8 +36,8 @@ record World(SimCluster hub, KubeApi other) {
         Function<String, KubeApi> connect = any -> other;
         var pages = SimulatedKind.of(sim, PAGE, RemoteSiteOperator.pages(connect));
         var webs = SimulatedKind.of(sim, WEB, RemoteSiteOperator.webs(connect));
-        var hub = SimCluster.running(
-                sim, ports -> RemoteSiteOperator.operator("hub", pages.client(ports), webs.client(ports)));
+        var hub =
+                SimCluster.running(sim, ports -> RemoteSiteOperator.operator(pages.client(ports), webs.client(ports)));
         // endregion
         return new World(hub, other);
     }

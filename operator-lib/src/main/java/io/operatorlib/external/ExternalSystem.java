@@ -2,6 +2,7 @@ package io.operatorlib.external;
 
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
+import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Resource;
 import io.operatorlib.internal.declarations.ImmutableSystemSettings;
 import io.operatorlib.internal.declarations.SystemSettings;
@@ -9,6 +10,7 @@ import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -16,7 +18,7 @@ import java.util.function.Predicate;
  * An external system in which each resource has objects of its own. An immutable value: each method returns a new one.
  *
  * <pre>{@code
- * var broker = ExternalSystem.of(APP, "example.com/broker", app -> clusterName + "/apps/" + app.key())
+ * var broker = ExternalSystem.of(APP, "example.com/broker", (cluster, app) -> cluster + "/apps/" + app.key())
  *         .credentials(app -> app.spec().brokerSecret())
  *         .kind(QUEUE, new QueueClient())
  *         .keptIf(app -> app.spec().keepQueue());
@@ -43,12 +45,34 @@ public final class ExternalSystem<S, T> {
      * A system without kinds.
      *
      * @param name such as {@code example.com/broker}. It is the finalizer of the resources, so keep it in later releases
-     * @param owner a pure function that gives the key by which the system knows the objects of a resource. Resources with the same key
-     *     delete each other's objects, so put in the name of the Kubernetes cluster, the kind, the namespace and the name. The key must never change
+     * @param owner a pure function of the {@linkplain OperatorEnvironment#clusterName(String) name of the Kubernetes cluster} and a resource. It gives
+     *     the key by which the system knows the objects of that resource. Put in the cluster, the kind, the namespace and the name, because resources with
+     *     the same key have the same objects. The key must never change. The library also calls the function with a sample resource, which has no labels
+     *     or annotations, and refuses an operator whose key does not depend on the cluster
      */
-    public static <S, T> ExternalSystem<S, T> of(Kind<S, T> resources, String name, Function<Meta, String> owner) {
+    public static <S, T> ExternalSystem<S, T> of(
+            Kind<S, T> resources, String name, BiFunction<String, Meta, String> owner) {
+        return create(resources, name, owner, /* needsClusterName= */ true);
+    }
+
+    /**
+     * As {@link #of}, for owner keys that no other Kubernetes cluster can have in the same system. The operator then needs no name of its cluster.
+     * Use it if each cluster has a system of its own, or if your function takes the cluster's name from a setting of your own.
+     *
+     * <pre>{@code
+     * ExternalSystem.withUniqueKeys(APP, "example.com/broker", app -> settings.site() + "/apps/" + app.key())
+     * }</pre>
+     */
+    public static <S, T> ExternalSystem<S, T> withUniqueKeys(
+            Kind<S, T> resources, String name, Function<Meta, String> owner) {
+        Objects.requireNonNull(owner);
+        return create(resources, name, (cluster, meta) -> owner.apply(meta), /* needsClusterName= */ false);
+    }
+
+    private static <S, T> ExternalSystem<S, T> create(
+            Kind<S, T> resources, String name, BiFunction<String, Meta, String> owner, boolean needsClusterName) {
         Names.requireQualified("an external system", name);
-        return new ExternalSystem<>(ImmutableSystemSettings.of(resources, name, owner));
+        return new ExternalSystem<>(ImmutableSystemSettings.of(resources, name, owner, needsClusterName));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.operatorlib.KubeApis;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
+import io.operatorlib.internal.kube.ClusterName;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -59,8 +60,9 @@ public final class OperatorProcess {
             new JvmThreadMetrics().bindTo(registry);
             new ProcessorMetrics().bindTo(registry);
             new UptimeMetrics().bindTo(registry);
-            var running = operator.apply(
-                    OperatorEnvironment.of(connected(connecting), scheduler).meterRegistry(registry));
+            var running = operator.apply(OperatorEnvironment.of(connected(connecting), scheduler)
+                    .clusterName(ClusterName.readVariable())
+                    .meterRegistry(registry));
             try {
                 Log.LOG.info(
                         "started operator={} http={}",

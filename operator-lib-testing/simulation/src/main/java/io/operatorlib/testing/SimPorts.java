@@ -52,9 +52,11 @@ public final class SimPorts {
         return process.scheduler();
     }
 
-    /** What an operator or an elector in this program is started with: its API client and its scheduler. */
+    /** What an operator or an elector in this program is started with: its API client, its scheduler, and {@code test} as the name of the cluster. */
     public OperatorEnvironment environment() {
-        return OperatorEnvironment.of(kubeApi(), scheduler()).tracing(tracing);
+        return OperatorEnvironment.of(kubeApi(), scheduler())
+                .clusterName("test")
+                .tracing(tracing);
     }
 
     /** The name of this run of the program, for example {@code operator-2} after the first restart. */

@@ -67,8 +67,13 @@ public class OperatorAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     OperatorEnvironment operatorEnvironment(
-            KubeApi kubeApi, ObjectProvider<MeterRegistry> registry, ObjectProvider<Tracing> tracing) {
-        var environment = OperatorEnvironment.of(kubeApi).tracing(tracing.getIfUnique(() -> Tracing.NONE));
+            OperatorProperties properties,
+            KubeApi kubeApi,
+            ObjectProvider<MeterRegistry> registry,
+            ObjectProvider<Tracing> tracing) {
+        var environment = OperatorEnvironment.of(kubeApi)
+                .clusterName(properties.cluster())
+                .tracing(tracing.getIfUnique(() -> Tracing.NONE));
         MeterRegistry own = registry.getIfUnique();
         return own == null ? environment : environment.meterRegistry(own);
     }

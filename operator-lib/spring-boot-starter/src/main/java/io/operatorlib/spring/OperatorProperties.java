@@ -14,6 +14,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled whether the operator starts with the application
  * @param name the operator's name; {@code spring.application.name} if it is not set
+ * @param cluster the name of the Kubernetes cluster, for the owner keys of external systems
  * @param namespaces the namespaces that it watches; none means all
  * @param namespaceLabels the labels that a namespace needs for its resources to be reconciled
  * @param shard the name of this installation, if several divide the resources
@@ -29,6 +30,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record OperatorProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String name,
+        @DefaultValue("") String cluster,
         @DefaultValue List<String> namespaces,
         @DefaultValue Map<String, String> namespaceLabels,
         @DefaultValue("") String shard,

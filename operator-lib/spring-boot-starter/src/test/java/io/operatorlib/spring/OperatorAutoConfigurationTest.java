@@ -10,6 +10,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Kind;
 import io.operatorlib.Operator;
+import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Schedulers;
@@ -205,6 +206,15 @@ class OperatorAutoConfigurationTest {
                             .contains("\"name\":\"pages-east\"");
                 });
         pages.run(context -> assertThat(context).getFailure().hasMessageContaining("set operatorlib.shard together"));
+    }
+
+    @Test
+    void theClusterGetsItsNameFromAProperty() {
+        runner.withUserConfiguration(Application.class)
+                .withPropertyValues("operatorlib.name=pages", "operatorlib.cluster=east")
+                .run(context -> assertThat(
+                                context.getBean(OperatorEnvironment.class).clusterName())
+                        .contains("east"));
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.operatorlib.internal.declarations;
 
 import io.operatorlib.Meta;
+import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.formats.ChildRecord;
+import io.operatorlib.internal.kube.ClusterName;
 import io.operatorlib.internal.kube.KindRef;
 import java.time.Instant;
 import java.util.HashSet;
@@ -73,6 +75,7 @@ public final class DeclarationChecks {
                                 + type.getSimpleName() + ": give each a record of its own");
             }
             checkStatementsOnData(listing.system(), listing.kind());
+            checkClusterInKey(listing.system());
         }
         for (SecretNeed<?, ?> need : controller.secretNeeds()) {
             if (!controller.finalizers().contains(need.cleanup())) {
@@ -119,25 +122,46 @@ public final class DeclarationChecks {
         for (Declarations<?, ?> controller : controllers) {
             for (DeclaredPoll.ExternalObjects<?, ?, ?> listing : controller.externalKinds()) {
                 String kind = controller.kind().kind();
-                var sample = new Meta(
-                        "default",
-                        "example",
-                        "uid-of-" + kind,
-                        "1",
-                        1,
-                        Map.of(),
-                        Map.of(),
-                        List.of(),
-                        List.of(),
-                        Instant.EPOCH,
-                        null);
-                if (!keys.add(List.of(
-                        listing.kind().type(),
-                        String.valueOf(listing.system().owner().apply(sample))))) {
+                if (!keys.add(List.of(listing.kind().type(), computeSampleKey(listing.system(), "east")))) {
                     throw new IllegalArgumentException(
                             "the controller of " + kind + " has the same owner keys for each "
                                     + listing.kind()
                                     + " as another one, so they would delete each other's objects: put the kind into the key");
+                }
+            }
+        }
+    }
+
+    private static String computeSampleKey(SystemSettings<?, ?> system, String cluster) {
+        String uid = "uid-of-" + system.resources().kind();
+        var sample = new Meta(
+                "default", "example", uid, "1", 1, Map.of(), Map.of(), List.of(), List.of(), Instant.EPOCH, null);
+        return String.valueOf(system.owner().apply(cluster, sample));
+    }
+
+    private static void checkClusterInKey(SystemSettings<?, ?> system) {
+        if (system.needsClusterName() && computeSampleKey(system, "east").equals(computeSampleKey(system, "west"))) {
+            throw new IllegalArgumentException(
+                    """
+                    the owner key of %1$s ignores the name of the cluster, so staging could delete the objects of production. Choose one:
+                      ExternalSystem.of(KIND, "%1$s", (cluster, meta) -> cluster + "/%2$s/" + meta.key())  // for a new operator
+                      ExternalSystem.withUniqueKeys(KIND, "%1$s", meta -> ...)  // no other cluster can have the same keys in this system\
+                    """.formatted(system.name(), system.resources().plural()));
+        }
+    }
+
+    /** Throws {@link IllegalStateException} if an owner key needs the name of the cluster, and the environment has none. */
+    public static void requireClusterName(List<Declarations<?, ?>> controllers, OperatorEnvironment environment) {
+        for (Declarations<?, ?> controller : controllers) {
+            for (DeclaredPoll.ExternalObjects<?, ?, ?> listing : controller.externalKinds()) {
+                if (listing.system().needsClusterName()
+                        && environment.clusterName().isEmpty()) {
+                    throw new IllegalStateException(
+                            """
+                            the owner keys of %s need a name for this Kubernetes cluster. Choose a name that no other cluster uses in that system, and never change it:
+                              %s=staging  // a variable of the operator's process; the commands manifest and chart take it with --env
+                              environment.clusterName("staging")  // if your code calls OperatorEnvironment.of, which does not read the variable\
+                            """.formatted(listing.system().name(), ClusterName.VARIABLE));
                 }
             }
         }

@@ -8,6 +8,7 @@ import io.operatorlib.external.ExternalKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.immutables.value.Value;
@@ -26,8 +27,13 @@ public interface SystemSettings<S, T> {
     @Value.Parameter
     String name();
 
+    /** Gives the owner key for the name of the cluster and a resource. */
     @Value.Parameter
-    Function<Meta, String> owner();
+    BiFunction<String, Meta, String> owner();
+
+    /** False if the author has declared that the owner keys are unique without it. */
+    @Value.Parameter
+    boolean needsClusterName();
 
     List<KindWithClient<?>> kinds();
 

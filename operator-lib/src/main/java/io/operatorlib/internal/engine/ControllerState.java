@@ -58,7 +58,13 @@ final class ControllerState<S, T> implements Workers.Calls {
         Kind<S, T> kind = controller.kind();
         this.writeTurns = new WriteTurns(controller.workers(), turnHasCome);
         this.systems = new ManagedSystems<>(
-                controller, context::pacer, writeTurns, context.scheduler, observer, context.listCleanups(kind));
+                controller,
+                context.clusterName,
+                context::pacer,
+                writeTurns,
+                context.scheduler,
+                observer,
+                context.listCleanups(kind));
         this.poller = new ExternalStatePoller<>(
                 controller,
                 context.scheduler,

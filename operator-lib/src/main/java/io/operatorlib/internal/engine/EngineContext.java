@@ -65,6 +65,9 @@ final class EngineContext {
     final MeterRegistry meters;
     final Tracing tracing;
 
+    /** Empty only if no owner key needs it. */
+    final String clusterName;
+
     /** Sends writes whether or not this process leads: only for the registration of CRDs. */
     final KubeApi unfenced;
 
@@ -104,6 +107,7 @@ final class EngineContext {
         this.applyThreads = new ReusedThreads(scheduler, "apply");
         this.meters = environment.meterRegistry();
         this.tracing = environment.tracing();
+        this.clusterName = environment.clusterName().orElse("");
         this.unfenced = new MeteredKubeApi(environment.kubeApi(), meters);
         this.fenced = new FencedKubeApi(unfenced, scheduler);
         this.ownCrds = ownCrds;

@@ -104,6 +104,8 @@ public record DataRecords(String prefix, String owner) {
 
     /** Tells whether a remembered value is such a record, of any kind. */
     public static boolean isRecord(String key, String value) {
-        return isKeyOfId(key) || (key.startsWith(COMMON_PREFIX) && (value.equals(PLANNED) || value.equals(LISTED) || key.contains("-" + MISSED)));
+        return isKeyOfId(key)
+                || (key.startsWith(COMMON_PREFIX)
+                        && (value.equals(PLANNED) || value.equals(LISTED) || key.contains("-" + MISSED)));
     }
 }

@@ -122,7 +122,8 @@ public final class ChecksCost {
                                 .owns(V1Deployment.class)
                                 .owns(V1PodDisruptionBudget.class)
                                 .owns(V1Ingress.class)
-                                .manages(ExternalSystem.of(SHOP, "example.com/monitors", meta -> "shops/" + meta.key())
+                                .manages(ExternalSystem.withUniqueKeys(
+                                                SHOP, "example.com/monitors", meta -> "shops/" + meta.key())
                                         .kind(MONITOR, monitors.client(ports)))
                                 .reconcile(ChecksCost::reconcile)));
         SimulatedWorkloads.addTo(cluster);

@@ -5,6 +5,7 @@ import io.operatorlib.internal.http.WebhookClient;
 import io.operatorlib.internal.install.InstallOptions;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.ClusterName;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ApiServer;
@@ -74,6 +75,7 @@ final class TrainingRun {
             variables.put("KUBERNETES_SERVICE_PORT", String.valueOf(https.port()));
             variables.putAll(
                     Map.of("KUBECONFIG", kubeconfig.toString(), "POD_IP", LOOPBACK, "POD_NAMESPACE", "default"));
+            variables.putIfAbsent(ClusterName.VARIABLE, "training");
             variables.remove(InstallOptions.WEBHOOK_URL);
             // another build, or the operator itself, may run on this machine
             try (var probes = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

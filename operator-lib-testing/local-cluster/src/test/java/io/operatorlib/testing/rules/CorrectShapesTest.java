@@ -113,7 +113,8 @@ class CorrectShapesTest {
         Shops.run(check, scenario(sim -> {
             var queues = SimulatedKind.of(sim, QUEUE, new InMemoryObjects<>());
             return ports -> operator(Controller.of(APP)
-                            .manages(ExternalSystem.of(APP, "example.com/broker", meta -> "east/" + meta.key())
+                            .manages(ExternalSystem.withUniqueKeys(
+                                            APP, "example.com/broker", meta -> "east/" + meta.key())
                                     .credentials(app -> app.spec().secret())
                                     .kind(QUEUE, queues.client(ports))
                                     .keptIf(app -> false))

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * Keeps a Deployment and a topic for each Room, and has admission webhooks and two versions. It also runs on the library of an earlier release,
@@ -109,14 +110,24 @@ final class RoomOperator {
         return spec;
     }
 
-    public static void main(String[] arguments) {
+    /** Up to release 0.6.0, the factory for such keys had the name {@code of}. */
+    @SuppressWarnings("unchecked") // the factory keeps the types of its kind
+    private static <S, T> ExternalSystem<S, T> createBroker(Kind<S, T> kind) throws ReflectiveOperationException {
+        String factory = EarlierLibrary.hasMethod(ExternalSystem.class, "withUniqueKeys") ? "withUniqueKeys" : "of";
+        Function<Meta, String> owner = Meta::name;
+        return (ExternalSystem<S, T>) ExternalSystem.class
+                .getMethod(factory, Kind.class, String.class, Function.class)
+                .invoke(null, kind, "example.com/broker", owner);
+    }
+
+    public static void main(String[] arguments) throws ReflectiveOperationException {
 
         boolean promoted = System.getProperty("hub").equals("v2");
         var hub = promoted ? V2 : V1;
         var spoke = promoted ? V1 : V2;
         var conversion =
                 Conversion.hub(hub).spoke(spoke, promoted ? RoomOperator::refuseTypo : spec -> spec, spec -> spec);
-        var broker = ExternalSystem.of(hub, "example.com/broker", Meta::name)
+        var broker = createBroker(hub)
                 .kind(
                         EarlierLibrary.hasMethod(ExternalKind.class, "identifiedBy")
                                 ? TOPIC.identifiedBy(Topic::id)

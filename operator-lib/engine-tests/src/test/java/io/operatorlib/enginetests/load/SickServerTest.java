@@ -94,7 +94,7 @@ class SickServerTest {
     private void start(int count, UnaryOperator<ExternalSystem<Spec, Status>> settings) {
         crowd.start(scheduler -> declarations
                 .apply(Crowd.controller())
-                .manages(settings.apply(ExternalSystem.of(APP, "example.com/broker", meta -> meta.name())
+                .manages(settings.apply(ExternalSystem.withUniqueKeys(APP, "example.com/broker", meta -> meta.name())
                         .kind(TOPIC, new Client(scheduler))))
                 .reconcile(seen -> Crowd.planSettings(seen)
                         .apply(TOPIC, "events", new Topic(seen.spec().size()))));
@@ -254,9 +254,9 @@ class SickServerTest {
         var directory = new InMemoryObjects<Entry>();
         var plans = new AtomicInteger();
         crowd.start(scheduler -> Crowd.controller()
-                .manages(ExternalSystem.of(APP, "example.com/broker", meta -> meta.name())
+                .manages(ExternalSystem.withUniqueKeys(APP, "example.com/broker", meta -> meta.name())
                         .kind(TOPIC, new Client(scheduler)))
-                .manages(ExternalSystem.of(APP, "example.com/directory", meta -> meta.name())
+                .manages(ExternalSystem.withUniqueKeys(APP, "example.com/directory", meta -> meta.name())
                         .kind(entry, slowly(directory, scheduler)))
                 .reconcile(seen -> {
                     assertThat(plans.incrementAndGet()).isLessThan(2000);

@@ -140,8 +140,9 @@ enum Statement {
                             () -> new Queue(sizes.getOrDefault(seen.meta().uid(), 0))));
         }
         if (List.of(APPLY_EXTERNAL, APPLY_WITH_PASSWORD, PRUNE_EXTERNAL).contains(this)) {
-            controller = controller.manages(ExternalSystem.of(APP, "example.com/queues", meta -> "east/" + meta.key())
-                    .kind(QUEUE, queues));
+            controller = controller.manages(
+                    ExternalSystem.withUniqueKeys(APP, "example.com/queues", meta -> "east/" + meta.key())
+                            .kind(QUEUE, queues));
         }
         return Operator.named("apps").crd(Crd.hub(APP)).controller(controller.reconcile(this::reconcile));
     }

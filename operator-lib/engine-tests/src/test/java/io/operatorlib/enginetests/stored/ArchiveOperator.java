@@ -54,7 +54,8 @@ final class ArchiveOperator {
 
     /** @param accounts the external system: the accounts of each owner */
     static Operator create(Map<String, Map<String, Account>> accounts, Consumer<String> actions) {
-        var system = ExternalSystem.of(ARCHIVE, "example.com/accounts", meta -> "test/archives/" + meta.key())
+        var system = ExternalSystem.withUniqueKeys(
+                        ARCHIVE, "example.com/accounts", meta -> "test/archives/" + meta.key())
                 .credentials(archive -> "admin")
                 .kind(ACCOUNT, new Accounts(accounts, actions));
         return Operator.named("archive-operator")

@@ -38,9 +38,12 @@ final class ShelfOperator {
      * @param boxes the external system: for each resource, the IDs of its boxes by their names
      */
     static Operator create(boolean identified, Map<String, Map<String, String>> boxes, Consumer<String> actions) {
-        var plain = ExternalKind.of("box", Box.class).comparing(Box::open).holdsData().withoutIds();
+        var plain = ExternalKind.of("box", Box.class)
+                .comparing(Box::open)
+                .holdsData()
+                .withoutIds();
         ExternalKind<Box> box = identified ? plain.identifiedBy(Box::id) : plain;
-        var system = ExternalSystem.of(SHELF, "example.com/boxes", meta -> meta.name())
+        var system = ExternalSystem.withUniqueKeys(SHELF, "example.com/boxes", meta -> meta.name())
                 .kind(box, new Boxes(boxes, actions))
                 .keptIf(shelf -> false)
                 .callsPerSecond(1000);

@@ -94,7 +94,7 @@ final class Broker implements AutoCloseable {
         var simulatedUsers = SimulatedKind.of(sim, USER, users).listingDelay(lag);
         var simulatedQueues = SimulatedKind.of(sim, QUEUE, queues).listingDelay(lag);
         cluster.operator(ports -> {
-            var system = ExternalSystem.of(TENANT, "example.com/broker", meta -> "east/" + meta.key())
+            var system = ExternalSystem.withUniqueKeys(TENANT, "example.com/broker", meta -> "east/" + meta.key())
                     .credentials(tenant -> tenant.spec().secret())
                     .keptIf(tenant -> false)
                     .kind(USER, observe(ports, simulatedUsers.client(ports), () -> usersAnswer))

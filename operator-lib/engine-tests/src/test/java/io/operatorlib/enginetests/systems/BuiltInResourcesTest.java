@@ -45,7 +45,8 @@ class BuiltInResourcesTest {
                     sim,
                     ports -> Operator.named("queues")
                             .controller(Controller.of(MAP)
-                                    .manages(ExternalSystem.of(MAP, "example.com/broker", meta -> "east/" + meta.key())
+                                    .manages(ExternalSystem.withUniqueKeys(
+                                                    MAP, "example.com/broker", meta -> "east/" + meta.key())
                                             .kind(QUEUE, simulated.client(ports))
                                             .callsPerSecond(1))
                                     .reconcile(BuiltInResourcesTest::reconcile)));

@@ -63,7 +63,7 @@ record Cloud(Sim sim, SimCluster cluster, InMemoryObjects<Database> databases) {
                         each.size(), Objects.requireNonNullElse(each.window(), "sunday"), "available", TOKEN));
         // endregion
         var cluster = SimCluster.running(sim, ports -> {
-            var system = ExternalSystem.of(APP, "example.com/cloud", meta -> "east/" + meta.key())
+            var system = ExternalSystem.withUniqueKeys(APP, "example.com/cloud", meta -> "east/" + meta.key())
                     .kind(kind, simulated.client(ports))
                     .keptIf(app -> false)
                     .listingDelay(LAG)

@@ -245,7 +245,8 @@ class DataObjectsTest {
         broker.queueKind = QUEUE;
         broker.start();
         broker.declare("a", 1, "in");
-        restartWith(QUEUE.holdsData().withoutIds()
+        restartWith(QUEUE.holdsData()
+                .withoutIds()
                 .comparedBy((found, wanted) -> Comparison.asWanted().waitIf(true, "stopped")));
 
         lose("in");
@@ -348,11 +349,13 @@ class DataObjectsTest {
     @Test
     void twoKindsThatWouldShareTheirRecordsAreRefused() {
         var namesake = ExternalKind.of("queue", Broker.User.class);
-        var system = ExternalSystem.of(TENANT, "example.com/broker", Meta::name);
+        var system = ExternalSystem.withUniqueKeys(TENANT, "example.com/broker", Meta::name);
 
-        assertThatThrownBy(() -> system.kind(QUEUE.holdsData().withoutIds(), broker.queues).kind(namesake, broker.users))
+        assertThatThrownBy(() -> system.kind(QUEUE.holdsData().withoutIds(), broker.queues)
+                        .kind(namesake, broker.users))
                 .hasMessageContaining("give each its own name");
-        assertThatThrownBy(() -> system.kind(namesake, broker.users).kind(QUEUE.holdsData().withoutIds(), broker.queues))
+        assertThatThrownBy(() -> system.kind(namesake, broker.users)
+                        .kind(QUEUE.holdsData().withoutIds(), broker.queues))
                 .hasMessageContaining("give each its own name");
     }
 

@@ -285,7 +285,7 @@ class ExternalObjectsTest {
     @Test
     void twoControllersWithTheSameOwnerKeysAreRefused() {
         Function<String, Controller<?, ?>> controller = name -> Controller.of(TENANT)
-                .manages(ExternalSystem.of(TENANT, "example.com/" + name, Meta::name)
+                .manages(ExternalSystem.withUniqueKeys(TENANT, "example.com/" + name, Meta::name)
                         .kind(QUEUE, broker.queues))
                 .reconcile(name, Broker::planQueues);
         var operator = Operator.named("tenants").controller(controller.apply("one"));
@@ -445,9 +445,9 @@ class ExternalObjectsTest {
     @Test
     void theLastDeclaredSystemIsCleanedUpFirst() {
         var controller = Controller.of(TENANT)
-                .manages(ExternalSystem.of(TENANT, "example.com/first", Meta::name)
+                .manages(ExternalSystem.withUniqueKeys(TENANT, "example.com/first", Meta::name)
                         .kind(Broker.USER, broker.users))
-                .manages(ExternalSystem.of(TENANT, "example.com/second", Meta::name)
+                .manages(ExternalSystem.withUniqueKeys(TENANT, "example.com/second", Meta::name)
                         .kind(QUEUE, broker.queues))
                 .cleanup("example.com/backup", seen -> Plan.withoutStatus());
 

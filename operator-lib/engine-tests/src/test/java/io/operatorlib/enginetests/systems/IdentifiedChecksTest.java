@@ -54,7 +54,8 @@ class IdentifiedChecksTest {
                 ports -> Operator.named("apps")
                         .crd(Crd.hub(APP))
                         .controller(Controller.of(APP)
-                                .manages(ExternalSystem.of(APP, "example.com/broker", meta -> "east/" + meta.key())
+                                .manages(ExternalSystem.withUniqueKeys(
+                                                APP, "example.com/broker", meta -> "east/" + meta.key())
                                         .kind(TOPIC, topics.client(ports))
                                         .keptIf(app -> false))
                                 .reconcile(IdentifiedChecksTest::reconcile)));

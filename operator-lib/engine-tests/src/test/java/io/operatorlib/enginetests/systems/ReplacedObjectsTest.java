@@ -38,8 +38,10 @@ class ReplacedObjectsTest {
     private static final Kind<Spec, Status> APP = Kind.of("broker.example.com", "v1", "App", Spec.class, Status.class);
     private static final String PATH = "/apis/broker.example.com/v1/namespaces/default/apps/a";
     private static final String RECORDS = "remembered.operatorlib.io/child.data-";
-    private static final ExternalKind<Topic> TOPIC =
-            ExternalKind.of("topic", Topic.class).comparing(Topic::partitions).holdsData().withoutIds();
+    private static final ExternalKind<Topic> TOPIC = ExternalKind.of("topic", Topic.class)
+            .comparing(Topic::partitions)
+            .holdsData()
+            .withoutIds();
     private static final Topic OF_PRODUCER = new Topic(1, "of the producer");
 
     private final Sim sim = Sim.seeded(1);
@@ -88,7 +90,7 @@ class ReplacedObjectsTest {
         cluster.operator(ports -> Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
-                        .manages(ExternalSystem.of(APP, "example.com/broker", Meta::name)
+                        .manages(ExternalSystem.withUniqueKeys(APP, "example.com/broker", Meta::name)
                                 .kind(kind, new Topics())
                                 .keptIf(app -> false))
                         .reconcile(ReplacedObjectsTest::reconcile))

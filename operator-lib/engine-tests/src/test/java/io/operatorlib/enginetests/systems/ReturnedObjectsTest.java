@@ -41,7 +41,9 @@ class ReturnedObjectsTest {
     }
 
     private Plan<Status> backUp(Observed<Spec, Status> seen) {
-        seen.spec().queues().stream().filter(name -> QUEUE.find(seen, name).isPresent()).forEach(backups::add);
+        seen.spec().queues().stream()
+                .filter(name -> QUEUE.find(seen, name).isPresent())
+                .forEach(backups::add);
         return Plan.<Status>withoutStatus().waitUntil(!backupWaits, "the backup has ended");
     }
 
@@ -72,7 +74,12 @@ class ReturnedObjectsTest {
         assertThat(broker.status("a")).contains("ObjectUnknown", "the queue x", "may have no last backup");
         assertThat(broker.warnings()).contains("ObjectUnknown");
 
-        String annotation = ANNOTATION.matcher(broker.status("a")).results().findFirst().orElseThrow().group(1);
+        String annotation = ANNOTATION
+                .matcher(broker.status("a"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
         broker.patch("a", "{'metadata': {'annotations': {'" + annotation + "': null}}}");
 
         assertThat(broker.queues.objects()).isEmpty();
@@ -85,7 +92,8 @@ class ReturnedObjectsTest {
                 .cleanup("example.com/backup", this::backUp)
                 .cleanup(
                         "example.com/later",
-                        seen -> Plan.<Status>withoutStatus().waitUntil(QUEUE.find(seen, "x").isPresent(), "x is back"));
+                        seen -> Plan.<Status>withoutStatus()
+                                .waitUntil(QUEUE.find(seen, "x").isPresent(), "x is back"));
         deleteWithoutQueueX();
 
         bringQueueXBack();
@@ -138,6 +146,7 @@ class ReturnedObjectsTest {
         String missed = format.addMissed(records, List.of());
 
         assertThat(missed.length()).isLessThanOrEqualTo(Remembered.LONGEST_VALUE);
-        assertThat(format.isMissed(Map.of(format.keyOfMissed(), missed), "q2999")).isTrue();
+        assertThat(format.isMissed(Map.of(format.keyOfMissed(), missed), "q2999"))
+                .isTrue();
     }
 }

@@ -130,7 +130,7 @@ class SeveralServersTest {
     void aWriteThatHangsTakesNoPlaceOfTheSystemOfALaterStep() {
         record Host() {}
         var kind = ExternalKind.of("host", Host.class).holdsNoData();
-        var dns = ExternalSystem.of(TENANT, "example.com/dns", meta -> "east/" + meta.key())
+        var dns = ExternalSystem.withUniqueKeys(TENANT, "example.com/dns", meta -> "east/" + meta.key())
                 .server(any -> "dns")
                 .kind(kind, new InMemoryObjects<Host>());
         broker.declarations = controller -> controller.manages(dns);

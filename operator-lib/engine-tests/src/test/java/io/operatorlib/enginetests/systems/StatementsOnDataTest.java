@@ -22,7 +22,7 @@ class StatementsOnDataTest {
     private static final ExternalKind<Queue> QUEUE = ExternalKind.of("queue", Queue.class);
 
     private static ExternalSystem<Spec, Status> createSystem(ExternalKind<Queue> kind) {
-        return ExternalSystem.of(TENANT, "example.com/broker", Meta::name)
+        return ExternalSystem.withUniqueKeys(TENANT, "example.com/broker", Meta::name)
                 .kind(Broker.USER, new InMemoryObjects<>())
                 .kind(kind, new InMemoryObjects<>());
     }
@@ -55,7 +55,9 @@ class StatementsOnDataTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> build(createSystem(QUEUE.holdsData()).keptIf(tenant -> true)))
                 .withMessageContainingAll(
-                        "the kind queue of example.com/broker", ".holdsData().identifiedBy(Queue::id)", ".holdsData().withoutIds()");
+                        "the kind queue of example.com/broker",
+                        ".holdsData().identifiedBy(Queue::id)",
+                        ".holdsData().withoutIds()");
     }
 
     @Test

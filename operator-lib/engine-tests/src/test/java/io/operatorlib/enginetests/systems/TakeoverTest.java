@@ -33,8 +33,10 @@ class TakeoverTest {
 
     private static final Kind<Spec, Status> RESOURCE =
             Kind.of("broker.example.com", "v1", "Topic", Spec.class, Status.class);
-    private static final ExternalKind<Topic> TOPIC =
-            ExternalKind.of("topic", Topic.class).comparing(Topic::partitions).holdsData().withoutIds();
+    private static final ExternalKind<Topic> TOPIC = ExternalKind.of("topic", Topic.class)
+            .comparing(Topic::partitions)
+            .holdsData()
+            .withoutIds();
 
     private record Topics(Map<String, Topic> all) implements ExternalClient<Topic> {
         @Override
@@ -61,7 +63,7 @@ class TakeoverTest {
     private static SimCluster start(Sim sim, Map<String, Topic> topics) {
         var simulated = SimulatedKind.of(sim, TOPIC, new Topics(topics));
         return SimCluster.running(sim, ports -> {
-            var broker = ExternalSystem.of(RESOURCE, "example.com/broker", Meta::name)
+            var broker = ExternalSystem.withUniqueKeys(RESOURCE, "example.com/broker", Meta::name)
                     .keptIf(topic -> false)
                     .kind(TOPIC, simulated.client(ports));
             return Operator.named("topics")

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.engine.dryrun;
 
 import io.operatorlib.OperatorEnvironment;
+import io.operatorlib.internal.declarations.DeclarationChecks;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.Engine;
 import io.operatorlib.internal.engine.EngineSettings;
@@ -38,7 +39,7 @@ public final class DryRun {
             CrdRegistration crds,
             EngineSettings settings,
             OperatorEnvironment environment) {
-
+        DeclarationChecks.requireClusterName(controllers, environment);
         this.api = new DryRunKubeApi(environment.kubeApi());
         List<Declarations<?, ?>> recording = new ArrayList<>();
         for (Declarations<?, ?> controller : controllers) {
@@ -52,7 +53,9 @@ public final class DryRun {
                 recording,
                 settings,
                 crds,
-                OperatorEnvironment.of(api, environment.scheduler()).meterRegistry(environment.meterRegistry()));
+                OperatorEnvironment.of(api, environment.scheduler())
+                        .clusterName(environment.clusterName().orElse(""))
+                        .meterRegistry(environment.meterRegistry()));
     }
 
     private <S, T> Declarations<S, T> recording(Declarations<S, T> controller) {

@@ -129,7 +129,8 @@ record DataGuard(
     Step.RefuseExternal refusePruning(List<String> names) {
         String why = deletesAll
                 ? "it was missing when a cleanup of this resource ended, so it may have no last backup: save its data, and then delete it by hand,"
-                        + " or remove the annotation " + Remembered.annotation(format.keyOfMissed()) + " from this resource"
+                        + " or remove the annotation " + Remembered.annotation(format.keyOfMissed())
+                        + " from this resource"
                 : "this resource has no record of it, so it may be newer than a restored resource: add it to the spec, or delete it by hand";
         return new Step.RefuseExternal(
                 "the deletion of the " + kind + " " + names.get(0),

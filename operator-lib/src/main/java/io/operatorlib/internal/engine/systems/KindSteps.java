@@ -64,7 +64,7 @@ final class KindSteps<S, T, D> {
         this.remembered = RememberedValues.of(from.object()).values();
         this.prefixOfPasswords =
                 Remembered.hashed("child.password", managed.system().name() + " " + kind);
-        String owner = managed.system().owner().apply(from.meta());
+        String owner = managed.findOwnerKey(from.meta());
         this.guard = new DataGuard(
                 kind,
                 from.meta().deleting()

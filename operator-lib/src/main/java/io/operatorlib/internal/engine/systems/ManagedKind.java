@@ -55,6 +55,7 @@ public final class ManagedKind<S, T, D> {
     private final SystemSettings<S, T> system;
     private final ExternalKind<D> kind;
     private final ExternalClient<D> client;
+    private final String clusterName;
     private final CallPacer pacer;
     private final WriteTurns turns;
 
@@ -76,12 +77,13 @@ public final class ManagedKind<S, T, D> {
 
     ManagedKind(
             DeclaredPoll.ExternalObjects<S, T, D> listing,
+            String clusterName,
             CallPacer pacer,
             WriteTurns turns,
             Scheduler scheduler,
             Observer<S, T> observer) {
         this.turns = turns;
-
+        this.clusterName = clusterName;
         this.observer = observer;
         this.system = listing.system();
         this.kind = listing.kind();
@@ -93,6 +95,10 @@ public final class ManagedKind<S, T, D> {
 
     SystemSettings<S, T> system() {
         return system;
+    }
+
+    String findOwnerKey(Meta resource) {
+        return system.owner().apply(clusterName, resource);
     }
 
     ExternalKind<D> kind() {
@@ -316,7 +322,7 @@ public final class ManagedKind<S, T, D> {
     private RunningCall begin(
             Observed<S, T> seen, Optional<String> password, Supplier<Duration> remaining, Consumer<Duration> queued)
             throws InterruptedException {
-        String owner = system.owner().apply(seen.meta());
+        String owner = findOwnerKey(seen.meta());
         if (owner.isBlank()) {
             throw new IllegalArgumentException(
                     "the owner key for " + system.name() + " is empty, and could select the objects of others");

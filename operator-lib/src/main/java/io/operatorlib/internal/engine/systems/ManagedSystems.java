@@ -39,6 +39,7 @@ public final class ManagedSystems<S, T> {
      */
     public ManagedSystems(
             Declarations<S, T> controller,
+            String clusterName,
             Function<String, CallPacer> pacers,
             WriteTurns turns,
             Scheduler scheduler,
@@ -50,7 +51,8 @@ public final class ManagedSystems<S, T> {
         for (DeclaredPoll.ExternalObjects<S, T, ?> listing : controller.externalKinds()) {
             kinds.put(
                     listing.kind().type(),
-                    new ManagedKind<>(listing, pacers.apply(listing.system().name()), turns, scheduler, observer));
+                    new ManagedKind<>(
+                            listing, clusterName, pacers.apply(listing.system().name()), turns, scheduler, observer));
         }
     }
 
@@ -125,8 +127,12 @@ public final class ManagedSystems<S, T> {
     private Optional<Step> recordMissed(Snapshot<S, T> from) {
         var changes = new HashMap<String, @Nullable String>();
         findNeeded(from.seen())
-                .forEach(kind -> new KindSteps<>(kind, from, Listing.of(from.seen(), kind.kind()).orElseThrow()).addMissed(changes));
-        return changes.isEmpty() ? Optional.empty() : Optional.of(new Step.RecordExternal(changes, /* prunes= */ false));
+                .forEach(kind -> new KindSteps<>(
+                                kind, from, Listing.of(from.seen(), kind.kind()).orElseThrow())
+                        .addMissed(changes));
+        return changes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Step.RecordExternal(changes, /* prunes= */ false));
     }
 
     /** All kinds; for a deleted resource, those whose objects are still to be deleted. */

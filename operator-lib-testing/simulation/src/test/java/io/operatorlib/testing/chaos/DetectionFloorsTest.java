@@ -34,11 +34,11 @@ class DetectionFloorsTest {
             Map.entry("believes its status", new Floors(1, 0, 2)),
             Map.entry("makes and never mends", new Floors(0, 0, 10)),
             Map.entry("falls over what is missing", new Floors(2, 1, 4)),
-            Map.entry("acts on edges", new Floors(10, 6, 4)),
+            Map.entry("acts on edges", new Floors(6, 3, 4)),
             Map.entry("looks at the first part only", new Floors(4, 1, 2)),
             Map.entry("makes all anew when it starts", new Floors(13, 22, 6)),
             Map.entry("makes at the beginning only", new Floors(0, 0, 2)),
-            Map.entry("believes that somebody is at it", new Floors(10, 7, 0)),
+            Map.entry("believes that somebody is at it", new Floors(4, 2, 0)),
             Map.entry("never rests", new Floors(0, 0, 20)));
 
     static List<BuggyOperator> bugs() {

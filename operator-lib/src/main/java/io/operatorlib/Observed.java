@@ -105,7 +105,7 @@ public final class Observed<S, T> {
     /** Takes the way that a spec takes in a cluster: it is written, gets the default values of the CRD, and is read again. */
     @SuppressWarnings("unchecked") // it is decoded into the type of the spec
     private static <S> S passThroughServer(Operator operator, Kind<S, ?> kind, S spec) {
-        if (spec == null || !(Codec.SHARED.encode(spec, kind.spec()) instanceof JsonObject written)) {
+        if (spec == null || !(Codec.SHARED.encodeWithNulls(spec, kind.spec()) instanceof JsonObject written)) {
             return spec;
         }
         JsonObject schema = operator.parts.crds().stream()

@@ -57,11 +57,6 @@ public final class OperatorInternals {
         return parts.admission();
     }
 
-    /** The kinds of its controllers. */
-    public List<Kind<?, ?>> reconciledKinds() {
-        return parts.admissionRules().reconciled();
-    }
-
     /** The operator's name. */
     public String name() {
         return parts.name();

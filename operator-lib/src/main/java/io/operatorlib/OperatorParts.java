@@ -113,10 +113,7 @@ abstract class OperatorParts {
     }
 
     AdmissionRules admissionRules() {
-        return new AdmissionRules(name(), admission(), namespaces(), namespaceLabels())
-                .withReconciled(addedControllers().stream()
-                        .<Kind<?, ?>>map(Controller::kind)
-                        .toList());
+        return new AdmissionRules(name(), admission(), namespaces(), namespaceLabels());
     }
 
     abstract List<ControllerOptions> options();

@@ -76,9 +76,6 @@ public final class PartialPodTemplate {
     /**
      * Returns the operator's template with this one merged over it. The argument is neither changed nor shared.
      *
-     * <p>Build the argument with chained setters. Double braces, as in <code>new V1Probe() {{ ... }}</code>, create an anonymous
-     * class, which the library does not write.
-     *
      * @throws IllegalStateException if this template has {@link #problems()}
      */
     public V1PodTemplateSpec mergedOver(V1PodTemplateSpec own) {

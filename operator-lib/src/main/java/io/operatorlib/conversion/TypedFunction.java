@@ -2,6 +2,7 @@ package io.operatorlib.conversion;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
@@ -40,7 +41,9 @@ final class TypedFunction implements UnaryOperator<JsonElement> {
         exemptKeys(schema.schema());
         this.function = value -> {
             Object result = typed.apply((A) Codec.SHARED.decodeUncut(from, value, name));
-            return Codec.SHARED.isUnion(to) ? Codec.SHARED.encode(result, to) : Codec.SHARED.encode(result);
+            return result == null
+                    ? JsonNull.INSTANCE
+                    : Codec.SHARED.encodeWithNulls(result, Codec.SHARED.isUnion(to) ? to : result.getClass());
         };
     }
 

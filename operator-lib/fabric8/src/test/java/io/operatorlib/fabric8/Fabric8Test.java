@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.google.gson.JsonObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -35,6 +37,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -65,6 +68,24 @@ class Fabric8Test {
     @Group("example.com")
     @Version("v1")
     public static class Client extends CustomResource<ClientSpec, Void> implements Namespaced {}
+
+    @Test
+    void aNullLabelOfABuiltInModelIsRefused() {
+        var map = new ConfigMapBuilder()
+                .withNewMetadata()
+                .withName("a")
+                .endMetadata()
+                .build();
+        map.getMetadata().setLabels(Collections.singletonMap("team", null));
+
+        assertThatThrownBy(() -> Fabric8.object(map)).hasMessageStartingWith("metadata.labels.team: a null in a map");
+    }
+
+    @Test
+    void aFractionForAWholeNumberOfAModelIsRefused() {
+        assertThatThrownBy(() -> Codec.SHARED.decode(Probe.class, Json.parse("{periodSeconds: 1.9}")))
+                .hasMessageContainingAll("periodSeconds: ", "1.9");
+    }
 
     @Test
     void theBuildHasSelectedTheVersionOfFabric8() {

@@ -24,7 +24,6 @@ import io.operatorlib.internal.engine.places.LargeCalls;
 import io.operatorlib.internal.engine.places.WaitingCall;
 import io.operatorlib.internal.engine.records.RecordTexts;
 import io.operatorlib.internal.formats.RememberedValues;
-import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.internal.log.LogScope;
 import io.operatorlib.internal.queue.WorkQueue;
 import io.operatorlib.internal.steps.StepName;
@@ -369,10 +368,8 @@ final class ControllerLoop<S, T> {
                 : run(attempt);
     }
 
-    @SuppressWarnings("try") // the listener is only closed
     private ReconcileResult run(ReconcileAttempt attempt) throws InterruptedException {
-        try (var unused = DroppedValues.listen(
-                dropped -> attempt.warn("ValueNotWritten", dropped.describe() + ": " + DroppedValues.ADVICE))) {
+        try {
             return reconciler.reconcile(attempt);
         } catch (InterruptedException e) {
             if (attempt.end()) {

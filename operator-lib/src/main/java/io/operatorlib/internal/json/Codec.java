@@ -15,8 +15,6 @@ import io.kubernetes.client.openapi.models.V1ManagedFieldsEntry;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
-import io.operatorlib.internal.json.WrappedNumbers.Wrapped;
-import io.operatorlib.internal.log.Loggers;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.net.URI;
@@ -32,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -44,41 +41,37 @@ import org.jspecify.annotations.Nullable;
  * beans, and Immutables values, whose Gson factories are found as services. {@link ForeignClasses} go to fabric8.
  *
  * <p>Reading ignores unknown fields at every level. The adapters of client-java do not, so none of them is used.
- * Writing omits nulls. It omits an empty collection only where an absent one means the same: see {@link RecordAdapters}
- * and {@link ModelAdapters}. Thread-safe.
+ * Writing omits null fields. It omits an empty collection only where an absent one means the same: see {@link RecordAdapters}
+ * and {@link ModelAdapters}. A value that cannot be read or written exactly causes a {@link CodecException} with its path: see
+ * {@link ExactScalars} and {@link ExactWriting}. Thread-safe.
  */
 public final class Codec {
     /** A codec inspects each type once, by reflection. Sharing it saves that work for each further engine and schema. */
     public static final Codec SHARED = new Codec();
 
-    private static final String MODELS = V1ManagedFieldsEntry.class.getPackageName();
-
-    private final WrappedNumbers numbers;
-    private final Set<Type> loggedAsWrapping = ConcurrentHashMap.newKeySet();
     private volatile Gson gson;
     private volatile Function<Purpose, Gson> others;
 
     private enum Purpose {
         OBJECT,
+        WITH_NULLS,
         WITH_EMPTY_COMPONENTS,
         PATCH
     }
 
     public Codec() {
-        this.numbers = new WrappedNumbers();
         this.gson = gson(Purpose.OBJECT, JavaNames.DEFAULT);
         this.others = createOnDemand(JavaNames.DEFAULT);
     }
 
-    private Codec(Gson gson, Function<Purpose, Gson> others, WrappedNumbers numbers) {
-        this.numbers = numbers;
+    private Codec(Gson gson, Function<Purpose, Gson> others) {
         this.gson = gson;
         this.others = others;
     }
 
     /** A codec that knows the types which this one has inspected, and that can {@link #use} other names. */
     public Codec copy() {
-        return new Codec(gson, others, numbers);
+        return new Codec(gson, others);
     }
 
     /** Makes a {@link #copy} write these names from now on. An engine learns them from the cluster, before its first write. */
@@ -95,6 +88,7 @@ public final class Codec {
     }
 
     private Gson gson(Purpose purpose, JavaNames names) {
+        var exact = new ExactWriting(purpose == Purpose.WITH_NULLS);
         var builder = new GsonBuilder()
                 .disableHtmlEscaping()
                 .setFieldNamingStrategy(new BeanNaming())
@@ -113,12 +107,13 @@ public final class Codec {
                 .registerTypeAdapter(UUID.class, Adapters.text(Adapters::uuid, UUID::toString))
                 .registerTypeAdapter(URI.class, Adapters.text(URI::create, URI::toASCIIString))
                 .registerTypeAdapterFactory(new ModelAdapters(purpose == Purpose.PATCH))
-                .registerTypeAdapterFactory(numbers)
+                .registerTypeAdapterFactory(new ExactScalars())
                 .registerTypeAdapterFactory(new Fabric8Models())
-                .registerTypeAdapterFactory(new ContainerAdapters())
+                .registerTypeAdapterFactory(new ContainerAdapters(exact))
                 .registerTypeAdapterFactory(Adapters.enums(names))
                 .registerTypeAdapterFactory(new UnionAdapters())
-                .registerTypeAdapterFactory(new RecordAdapters(purpose != Purpose.OBJECT, names))
+                .registerTypeAdapterFactory(new RecordAdapters(
+                        purpose == Purpose.PATCH || purpose == Purpose.WITH_EMPTY_COMPONENTS, names, exact))
                 .registerTypeAdapter(
                         TypeToken.getParameterized(List.class, V1ManagedFieldsEntry.class)
                                 .getType(),
@@ -152,7 +147,7 @@ public final class Codec {
     }
 
     /**
-     * Reads a value at a path. A whole number that does not fit its Java type wraps around, with a warning for each type of value.
+     * Reads a value at a path.
      *
      * @throws CodecException naming the field that does not fit or {@linkplain Nesting nests too deeply}, starting with the path
      */
@@ -164,43 +159,8 @@ public final class Codec {
     /** Like {@link #decode(Type, JsonElement, String)}, for a value from {@link DeepValues}, which may have moved below the limit. */
     public Object decodeUncut(Type type, JsonElement json, String root) {
         Object value = read(type, json, root);
-        // client-java's models have the same integers as the API server
-        if (!(type instanceof Class<?> plain && plain.getPackageName().equals(MODELS))
-                && !loggedAsWrapping.contains(type)) {
-            List<Wrapped> wrapped = findWrapped(type, json, root);
-            if (!wrapped.isEmpty() && loggedAsWrapping.add(type)) {
-                Loggers.get(Codec.class)
-                        .warn(
-                                "a number is read wrongly: widen its Java type, or correct it type={} field={} problem=\"{}\"",
-                                type.getTypeName(),
-                                wrapped.get(0).path(),
-                                wrapped.get(0).problem());
-            }
-        }
+        NarrowedNumbers.check(type, json, root, () -> encodeWithNulls(value, type));
         return value;
-    }
-
-    private List<Wrapped> findWrapped(Type type, JsonElement json, String root) {
-        return numbers.find(json, root, watched -> read(type, watched, root));
-    }
-
-    /**
-     * Checks the whole numbers in the spec of an object that {@link #resource} has read.
-     *
-     * @throws CodecException naming the first number that does not fit its Java type
-     */
-    public void checkNumbersInSpec(Kind<?, ?> kind, JsonObject object) {
-        if (kind.spec() == Void.class) {
-            return;
-        }
-        List<Wrapped> all = whole(kind.spec())
-                ? findWrapped(kind.spec(), object, "")
-                : findWrapped(kind.spec(), Json.object(object, "spec"), "spec");
-        for (Wrapped wrapped : all) {
-            if (wrapped.path().startsWith("spec.")) {
-                throw new CodecException(wrapped.path(), wrapped.problem());
-            }
-        }
     }
 
     private Object read(Type type, JsonElement json, String root) {
@@ -340,18 +300,43 @@ public final class Codec {
         return text.isEmpty() ? null : OffsetDateTime.parse(text).toInstant();
     }
 
-    /** Writes a value as a tree. */
+    /**
+     * Writes a value as a tree.
+     *
+     * @throws CodecException naming the field that cannot be written exactly
+     */
     public JsonElement encode(@Nullable Object value) {
         return value == null ? JsonNull.INSTANCE : encode(value, value.getClass(), gson);
     }
 
     private static JsonElement encode(Object value, Type type, Gson typed) {
-        return DroppedValues.reportIn(value, () -> write(value, type, typed));
+        try {
+            return write(value, type, typed);
+        } catch (CodecException e) {
+            throw e.below("");
+        }
     }
 
     private static JsonElement write(Object value, Type type, Gson typed) {
         var foreign = ForeignClasses.findDeclared(type);
-        return foreign.isPresent() ? typed.toJsonTree(foreign.get().write(value)) : typed.toJsonTree(value, type);
+        if (foreign.isPresent()) {
+            return typed.toJsonTree(foreign.get().write(value));
+        }
+        if (type instanceof Class<?> declared
+                && declared != value.getClass()
+                && declared.isInstance(value)
+                && ModelAdapters.writesFields(typed.getAdapter(declared))) {
+            ExactWriting.checkSubtype(declared, value);
+        }
+        return PathWriter.toTree(typed, value, type);
+    }
+
+    /**
+     * Writes a value with the nulls in its maps. That is for a value which is only passed on, as in a conversion, because a user may store a
+     * null in a free-form field. An object that the operator sends must have none: the API server would drop a null label from a selector.
+     */
+    public JsonElement encodeWithNulls(Object value, Type type) {
+        return encode(value, type, others.apply(Purpose.WITH_NULLS));
     }
 
     /** Writes a value as its declared type: one of a sealed interface names its variant. */
@@ -391,8 +376,7 @@ public final class Codec {
 
     /** A deep copy of one of client-java's models. It equals the result of writing the model and reading it again. */
     public <T> T copyModel(Class<T> type, T model) {
-        return DroppedValues.reportIn(
-                model, () -> readRequired(() -> type.cast(ModelFields.copy(gson, type, model)), ""));
+        return readRequired(() -> type.cast(ModelFields.copy(gson, type, model)), "");
     }
 
     /** Writes a merge patch. It keeps nulls, which remove a member, and empty collections, which clear one. */
@@ -411,7 +395,11 @@ public final class Codec {
     }
 
     private static JsonElement encodeVerbatim(Object value, Gson typed) {
-        return DroppedValues.reportIn(value, () -> writeVerbatim(value, typed));
+        try {
+            return writeVerbatim(value, typed);
+        } catch (CodecException e) {
+            throw e.below("");
+        }
     }
 
     private static JsonElement writeVerbatim(@Nullable Object value, Gson typed) {
@@ -420,12 +408,22 @@ public final class Codec {
         }
         if (value instanceof Map<?, ?> map) {
             var object = new JsonObject();
-            map.forEach((name, inner) -> object.add(String.valueOf(name), writeVerbatim(inner, typed)));
+            map.forEach((name, inner) -> {
+                try {
+                    object.add(String.valueOf(name), writeVerbatim(inner, typed));
+                } catch (CodecException e) {
+                    throw e.below("$." + name);
+                }
+            });
             return StableOrder.of(map, object);
         }
         if (value instanceof Collection<?> collection) {
             var array = new JsonArray();
-            collection.forEach(inner -> array.add(writeVerbatim(inner, typed)));
+            try {
+                collection.forEach(inner -> array.add(writeVerbatim(inner, typed)));
+            } catch (CodecException e) {
+                throw e.below("$[" + array.size() + "]");
+            }
             return StableOrder.of(collection, array);
         }
         return value instanceof JsonElement json ? json : write(value, value.getClass(), typed);

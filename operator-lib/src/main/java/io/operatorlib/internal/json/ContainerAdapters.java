@@ -26,6 +26,11 @@ import org.jspecify.annotations.Nullable;
  * by their adapter. Here the adapter does both.
  */
 final class ContainerAdapters implements TypeAdapterFactory {
+    private final ExactWriting exact;
+
+    ContainerAdapters(ExactWriting exact) {
+        this.exact = exact;
+    }
 
     @Override
     public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
@@ -38,9 +43,12 @@ final class ContainerAdapters implements TypeAdapterFactory {
             return new InStableOrder<>(gson, keyed(gson, type, generic));
         }
         TypeAdapter<T> delegate = gson.getDelegateAdapter(this, type);
+        if (map) {
+            return new InStableOrder<>(gson, new UntypedMapAdapter<>(delegate, exact.adapter(gson, Object.class)));
+        }
         return new InStableOrder<>(
                 gson,
-                !map && type.getType() instanceof ParameterizedType generic && ofUnions(generic)
+                type.getType() instanceof ParameterizedType generic && isWrittenAsDeclared(generic)
                         ? elementwise(gson, delegate, generic.getActualTypeArguments()[0])
                         : delegate);
     }
@@ -52,10 +60,18 @@ final class ContainerAdapters implements TypeAdapterFactory {
                 && map.getActualTypeArguments()[0] != Object.class;
     }
 
-    private static boolean ofUnions(ParameterizedType collection) {
+    /** Tells whether the items need no adapter of their own class, which Gson would choose for a plain declared class. */
+    private static boolean isWrittenAsDeclared(ParameterizedType collection) {
         Type[] arguments = collection.getActualTypeArguments();
-        return arguments.length == 1
-                && UnionShape.fits(TypeToken.get(arguments[0]).getRawType());
+        if (arguments.length != 1) {
+            return false;
+        }
+        Class<?> item = TypeToken.get(arguments[0]).getRawType();
+        return UnionShape.fits(item)
+                || (collection.getRawType().getTypeName().startsWith("java.util.")
+                        && (item == Object.class
+                                || JsonElement.class.isAssignableFrom(item)
+                                || !(arguments[0] instanceof Class)));
     }
 
     @SuppressWarnings("unchecked") // T is a map of these keys and values
@@ -64,7 +80,7 @@ final class ContainerAdapters implements TypeAdapterFactory {
         var keys = arguments[0] == String.class
                 ? null
                 : (TypeAdapter<Object>) gson.getAdapter(TypeToken.get(arguments[0]));
-        var values = (TypeAdapter<Object>) gson.getAdapter(TypeToken.get(arguments[1]));
+        var values = exact.adapter(gson, arguments[1]);
         var delegate = type.getRawType() == Map.class
                 ? null
                 : (TypeAdapter<Map<Object, Object>>) gson.getDelegateAdapter(this, type);
@@ -72,12 +88,12 @@ final class ContainerAdapters implements TypeAdapterFactory {
     }
 
     @SuppressWarnings("unchecked") // T is a collection of these elements
-    private static <T> TypeAdapter<T> elementwise(Gson gson, TypeAdapter<T> delegate, Type element) {
-        var elements = (TypeAdapter<Object>) gson.getAdapter(TypeToken.get(element));
+    private <T> TypeAdapter<T> elementwise(Gson gson, TypeAdapter<T> delegate, Type element) {
+        var elements = exact.adapter(gson, element);
         return (TypeAdapter<T>) new CollectionAdapter((TypeAdapter<Collection<Object>>) delegate, elements);
     }
 
-    private static final class InStableOrder<T> extends TypeAdapter<T> {
+    private final class InStableOrder<T> extends TypeAdapter<T> {
         private final Gson gson;
         private final TypeAdapter<T> delegate;
 
@@ -95,11 +111,70 @@ final class ContainerAdapters implements TypeAdapterFactory {
         public void write(JsonWriter out, T value) throws IOException {
             if (value == null) {
                 out.nullValue();
-            } else if (StableOrder.lacking(value)) {
-                gson.toJson(StableOrder.sorted(delegate.toJsonTree(value)), out);
-            } else {
+            } else if (!StableOrder.lacking(value) || out instanceof PathWriter) {
                 delegate.write(out, value);
+            } else if (exact.keepsNulls() && value instanceof Map<?, ?> map) {
+                writeSortedWithNulls(out, map);
+            } else {
+                gson.toJson(StableOrder.sorted(delegate.toJsonTree(value)), out);
             }
+        }
+
+        /** The tree must have the nulls of maps, but not those of fields. */
+        @SuppressWarnings("unchecked") // the map is the value
+        private void writeSortedWithNulls(JsonWriter out, Map<?, ?> map) throws IOException {
+            JsonElement tree = new TypeAdapter<T>() {
+                @Override
+                public T read(JsonReader in) throws IOException {
+                    return delegate.read(in);
+                }
+
+                @Override
+                public void write(JsonWriter inner, T value) throws IOException {
+                    inner.setSerializeNulls(false);
+                    delegate.write(inner, value);
+                }
+            }.toJsonTree((T) map);
+            exact.adapter(gson, JsonElement.class).write(out, StableOrder.sorted(tree));
+        }
+    }
+
+    /** A map whose class does not have its keys and values as arguments, such as one inside {@code Object}. */
+    private final class UntypedMapAdapter<T> extends TypeAdapter<T> {
+        private final TypeAdapter<T> delegate;
+        private final TypeAdapter<Object> values;
+
+        UntypedMapAdapter(TypeAdapter<T> delegate, TypeAdapter<Object> values) {
+            this.delegate = delegate;
+            this.values = values;
+        }
+
+        @Override
+        public T read(JsonReader in) throws IOException {
+            return delegate.read(in);
+        }
+
+        @Override
+        public void write(JsonWriter out, T value) throws IOException {
+            var map = (Map<?, ?>) value;
+            if (!mayLoseNull(map)) {
+                delegate.write(out, value);
+                return;
+            }
+            out.beginObject();
+            for (var entry : map.entrySet()) {
+                exact.writeEntry(out.name(String.valueOf(entry.getKey())), values, entry.getValue());
+            }
+            out.endObject();
+        }
+
+        private static boolean mayLoseNull(Map<?, ?> map) {
+            for (Object value : map.values()) {
+                if (value == null || value instanceof JsonElement) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 
@@ -127,7 +202,7 @@ final class ContainerAdapters implements TypeAdapterFactory {
         }
     }
 
-    private static final class MapAdapter extends TypeAdapter<Map<Object, Object>> {
+    private final class MapAdapter extends TypeAdapter<Map<Object, Object>> {
         /** Null for strings, which are most keys and need no adapter. */
         private final @Nullable TypeAdapter<Object> keys;
 
@@ -159,7 +234,13 @@ final class ContainerAdapters implements TypeAdapterFactory {
             while (in.hasNext()) {
                 String name = in.nextName();
                 Object key = keys == null ? name : key(keys, name, in);
-                map.put(key, values.read(in));
+                Object value = values.read(in);
+                Object earlier = map.put(key, value);
+                // a constant can be stored under an earlier name, too
+                if (keys != null && earlier != null && !(key instanceof Enum) && !earlier.equals(value)) {
+                    throw new CodecException(
+                            in.getPreviousPath(), "means the same as another key of this map: remove one of them");
+                }
             }
             in.endObject();
             return map;
@@ -180,7 +261,7 @@ final class ContainerAdapters implements TypeAdapterFactory {
             out.beginObject();
             for (var entry : map.entrySet()) {
                 out.name(keys == null ? (String) entry.getKey() : name(keys, entry.getKey()));
-                values.write(out, entry.getValue());
+                exact.writeEntry(out, values, entry.getValue());
             }
             out.endObject();
         }

@@ -161,7 +161,8 @@ public final class Fabric8Models implements TypeAdapterFactory {
         @SuppressWarnings("unchecked") // neither class is generic
         public T read(JsonReader in) throws IOException {
             String path = in.getPath();
-            Object value = !quantity && in.peek() == JsonToken.NUMBER ? (Object) in.nextInt() : in.nextString();
+            Object value =
+                    !quantity && in.peek() == JsonToken.NUMBER ? (Object) ExactScalars.readInt(in) : in.nextString();
             try {
                 return (T) type.getConstructor(quantity ? String.class : Object.class)
                         .newInstance(value);

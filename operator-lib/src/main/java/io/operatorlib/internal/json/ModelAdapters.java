@@ -48,8 +48,14 @@ final class ModelAdapters implements TypeAdapterFactory {
         if (!Adapters.reflective(delegate)) {
             return delegate;
         }
-        TypeAdapter<T> adapter = omitUnset(gson, raw, delegate);
-        return DroppedValues.isDropped(raw) ? DroppedValues.addReport(adapter) : adapter;
+        return ExactWriting.isAnonymousOrLocal(raw)
+                ? ExactWriting.refuseClass(raw, delegate)
+                : omitUnset(gson, raw, delegate);
+    }
+
+    /** Tells whether an adapter writes the fields of its own class, and so none that a subclass adds. */
+    static boolean writesFields(TypeAdapter<?> adapter) {
+        return adapter instanceof ModelAdapter || Adapters.reflective(adapter);
     }
 
     private <T> TypeAdapter<T> omitUnset(Gson gson, Class<? super T> raw, TypeAdapter<T> delegate) {
@@ -79,9 +85,7 @@ final class ModelAdapters implements TypeAdapterFactory {
     }
 
     private static boolean hasOwnAdapter(Gson gson, Class<?> type) {
-        return !type.getName().startsWith("java.")
-                && !(gson.getAdapter(type) instanceof ModelAdapter)
-                && !Adapters.reflective(gson.getAdapter(type));
+        return !type.getName().startsWith("java.") && !writesFields(gson.getAdapter(type));
     }
 
     private static @Nullable Object blank(Class<?> type) {
@@ -192,10 +196,6 @@ final class ModelAdapters implements TypeAdapterFactory {
 
         private T copyOf(T model) throws IllegalAccessException {
             T copy = delegate.fromJsonTree(new JsonObject());
-            if (copy == null) {
-                throw new IllegalArgumentException("the anonymous or local class "
-                        + model.getClass().getName() + " cannot be written: " + DroppedValues.ADVICE);
-            }
             for (Field field : fields) {
                 field.set(copy, field.get(model));
             }

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.json;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonElement;
 import com.google.gson.TypeAdapter;
 import com.google.gson.annotations.SerializedName;
 import com.google.gson.reflect.TypeToken;
@@ -117,7 +118,11 @@ final class ModelFields {
     static @Nullable Object copy(Gson gson, Class<?> type, @Nullable Object value) {
         Optional<ModelFields> table = value != null && value.getClass() == type ? of(type) : Optional.empty();
         if (value == null || table.isEmpty()) {
-            return gson.fromJson(gson.toJsonTree(value), type);
+            JsonElement json = PathWriter.toTree(gson, value, value == null ? type : value.getClass());
+            if (value != null) {
+                ExactWriting.checkFields(type, value);
+            }
+            return gson.fromJson(json, type);
         }
         try {
             Object copy = table.get().constructor.newInstance();
@@ -135,19 +140,31 @@ final class ModelFields {
     }
 
     private static @Nullable Object copyMember(Gson gson, Member member, Object value) {
+        try {
+            return copyValue(gson, member, value);
+        } catch (CodecException e) {
+            throw e.below("$." + member.name());
+        }
+    }
+
+    private static @Nullable Object copyValue(Gson gson, Member member, Object value) {
         Class<?> model = member.model();
         if (model == null) {
             boolean immutable = value instanceof String
                     || value instanceof Boolean
                     || member.field().getType() == Integer.class;
             Type type = member.type().getType();
-            return immutable ? value : gson.fromJson(gson.toJsonTree(value, type), type);
+            return immutable ? value : gson.fromJson(PathWriter.toTree(gson, value, type), type);
         }
         if (!(value instanceof List<?> items)) {
             return copy(gson, model, value);
         }
         var copies = new ArrayList<@Nullable Object>(items.size());
-        items.forEach(item -> copies.add(copy(gson, model, item)));
+        try {
+            items.forEach(item -> copies.add(copy(gson, model, item)));
+        } catch (CodecException e) {
+            throw e.below("$[" + copies.size() + "]");
+        }
         return copies;
     }
 }

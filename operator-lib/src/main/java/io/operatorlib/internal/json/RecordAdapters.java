@@ -39,8 +39,10 @@ import org.jspecify.annotations.Nullable;
 final class RecordAdapters implements TypeAdapterFactory {
     private final boolean forPatches;
     private final JavaNames names;
+    private final ExactWriting exact;
 
-    RecordAdapters(boolean forPatches, JavaNames names) {
+    RecordAdapters(boolean forPatches, JavaNames names, ExactWriting exact) {
+        this.exact = exact;
         this.names = names;
         this.forPatches = forPatches;
     }
@@ -60,9 +62,9 @@ final class RecordAdapters implements TypeAdapterFactory {
         return (TypeAdapter<T>) new RecordAdapter(written, members);
     }
 
-    private static TypeAdapter<?> adapter(Gson gson, Component component) {
+    private TypeAdapter<?> adapter(Gson gson, Component component) {
         try {
-            return gson.getAdapter(TypeToken.get(component.type()));
+            return exact.adapter(gson, component.type());
         } catch (JsonIOException | IllegalArgumentException noJsonForm) {
             if (!component.ignored()) {
                 throw noJsonForm;
@@ -95,9 +97,7 @@ final class RecordAdapters implements TypeAdapterFactory {
         @Nullable
         Object read(JsonReader in) throws IOException {
             try {
-                Object value = adapter.read(in);
-                WrappedNumbers.release(value);
-                return fixed(value);
+                return fixed(adapter.read(in));
             } catch (CodecException e) {
                 throw e;
             } catch (RuntimeException e) {

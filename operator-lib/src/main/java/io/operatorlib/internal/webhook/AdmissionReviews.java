@@ -16,13 +16,13 @@ import io.operatorlib.internal.http.ReviewHandler;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.DeepValues;
-import io.operatorlib.internal.json.DroppedValues;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.Nesting;
 import io.operatorlib.internal.json.SplitJson;
 import io.operatorlib.internal.json.TreeSize;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
+import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -57,27 +57,21 @@ public final class AdmissionReviews {
 
     private final List<AdmissionWebhook<?>> webhooks;
     private final List<String> excluded;
-    private final List<Kind<?, ?>> reconciled;
     private final Codec codec = new Codec();
     private final Optional<AdmissionLookups> lookups;
 
     /** For webhooks without lookups. */
     public AdmissionReviews(List<AdmissionWebhook<?>> webhooks) {
-        this(webhooks, List.of(AdmissionRules.SYSTEM_NAMESPACE), List.of(), null);
+        this(webhooks, List.of(AdmissionRules.SYSTEM_NAMESPACE), null);
     }
 
     public AdmissionReviews(AdmissionRules rules, KubeApi kube) {
-        this(rules.webhooks(), rules.excluded(), rules.reconciled(), kube);
+        this(rules.webhooks(), rules.excluded(), kube);
     }
 
-    private AdmissionReviews(
-            List<AdmissionWebhook<?>> webhooks,
-            List<String> excluded,
-            List<Kind<?, ?>> reconciled,
-            @Nullable KubeApi kube) {
+    private AdmissionReviews(List<AdmissionWebhook<?>> webhooks, List<String> excluded, @Nullable KubeApi kube) {
         this.webhooks = List.copyOf(webhooks);
         this.excluded = excluded;
-        this.reconciled = reconciled;
         this.lookups = Optional.ofNullable(kube).map(AdmissionLookups::new);
     }
 
@@ -266,10 +260,6 @@ public final class AdmissionReviews {
                         status == null || Codec.isDefaultStatus(status)
                                 ? null
                                 : () -> codec.decode(kind.status(), status, "status"));
-        if (reconciled.contains(kind) && !isDeletion(request)) {
-            // the controller would not reconcile it, and a rule on the wrapped number could refuse the revert
-            codec.checkNumbersInSpec(kind, object);
-        }
         try {
             return Json.at(request, "oldObject") instanceof JsonObject old ? typed.replacing(spec(kind, old)) : typed;
         } catch (CodecException e) {
@@ -290,20 +280,18 @@ public final class AdmissionReviews {
         JsonObject sent = subjectOf(review);
         var patch = new JsonArray();
         settingsOf(webhook).defaulter().ifPresent(defaulter -> {
-            // encoded first, because the function may change model objects of client-java in place
-            JsonElement before = codec.encode(request.spec(), webhook.kind().spec());
-            JsonElement after = codec.encode(
-                    result(defaulter.apply(request)), webhook.kind().spec());
-            if (!Json.equal(before, after)) {
-                JsonElement spec = SpecChanges.apply(Json.object(sent, "spec"), before, after);
+            Change change = encodeChange(defaulter, request, webhook.kind().spec());
+            if (!Json.equal(change.before(), change.after())) {
+                JsonElement spec = SpecChanges.apply(Json.object(sent, "spec"), change.before(), change.after());
                 patch.add(set("/spec", spec));
                 sent.add("spec", spec);
             }
         });
         settingsOf(webhook).editor().ifPresent(editor -> {
-            JsonObject before = codec.encodeObject(request.spec());
-            JsonObject after = encodeEdited(editor, request);
-            patch.addAll(replace(sent, SpecChanges.applyByKeys(sent, before, after)));
+            Change change = encodeChange(editor, request, webhook.kind().spec());
+            JsonObject edited = SpecChanges.applyByKeys(
+                    sent, change.before().getAsJsonObject(), change.after().getAsJsonObject());
+            patch.addAll(replace(sent, edited));
         });
         settingsOf(webhook).labeler().ifPresent(labeler -> {
             AdmissionRequest<S> defaulted =
@@ -325,14 +313,19 @@ public final class AdmissionReviews {
         return response;
     }
 
-    /** Throws if the codec drops a value, because that would remove the user's field. */
-    @SuppressWarnings("try") // the listener is only closed
-    private <S> JsonObject encodeEdited(Function<AdmissionRequest<S>, S> editor, AdmissionRequest<S> request) {
-        try (var unused = DroppedValues.listen(dropped -> {
-            throw new IllegalStateException(dropped.describe() + ": " + DroppedValues.ADVICE);
-        })) {
-            return codec.encodeObject(result(editor.apply(request)));
+    private record Change(JsonElement before, JsonElement after) {}
+
+    /** Encodes the argument first, because the function may change model objects of client-java in place. */
+    private <S> Change encodeChange(Function<AdmissionRequest<S>, S> function, AdmissionRequest<S> request, Type type) {
+        JsonElement before;
+        try {
+            before = codec.encode(request.spec(), type);
+        } catch (CodecException sentNull) {
+            // a null that the user has sent in a free-form field is no mistake of the function
+            before = codec.encodeWithNulls(request.spec(), type);
+            return new Change(before, codec.encodeWithNulls(result(function.apply(request)), type));
         }
+        return new Change(before, codec.encode(result(function.apply(request)), type));
     }
 
     /** The JSON patch from one object to another. */

@@ -25,15 +25,13 @@ import java.util.stream.Stream;
  * @param namespaces the namespaces of the operator; none means all
  * @param namespaceLabels the labels that its namespaces have
  * @param excluded the namespaces that webhooks on built-in kinds leave out
- * @param reconciled the kinds of the operator's controllers
  */
 public record AdmissionRules(
         String name,
         List<AdmissionWebhook<?>> webhooks,
         List<String> namespaces,
         Map<String, String> namespaceLabels,
-        List<String> excluded,
-        List<Kind<?, ?>> reconciled) {
+        List<String> excluded) {
     static final String SYSTEM_NAMESPACE = "kube-system";
 
     /** Records {@link #excluded}, because the expression of an earlier run looks like one that a platform has added. */
@@ -85,12 +83,7 @@ public record AdmissionRules(
             List<AdmissionWebhook<?>> webhooks,
             List<String> namespaces,
             Map<String, String> namespaceLabels) {
-        this(name, webhooks, namespaces, namespaceLabels, List.of(SYSTEM_NAMESPACE), List.of());
-    }
-
-    /** The same rules for an operator that has controllers for these kinds. */
-    public AdmissionRules withReconciled(List<Kind<?, ?>> kinds) {
-        return new AdmissionRules(name, webhooks, namespaces, namespaceLabels, excluded, kinds);
+        this(name, webhooks, namespaces, namespaceLabels, List.of(SYSTEM_NAMESPACE));
     }
 
     /** The same rules for an operator whose pods are in this namespace. */
@@ -100,8 +93,7 @@ public record AdmissionRules(
                 webhooks,
                 namespaces,
                 namespaceLabels,
-                Stream.of(SYSTEM_NAMESPACE, namespace).distinct().toList(),
-                reconciled);
+                Stream.of(SYSTEM_NAMESPACE, namespace).distinct().toList());
     }
 
     /** The namespaces that the operator was told to watch, but that one of its webhooks leaves out. */

@@ -114,11 +114,14 @@ class ModelFieldsTest {
         var entries = new LinkedHashMap<String, Object>();
         for (int left = random.nextInt(3); left > 0; left--) {
             entries.put(
-                    "key-" + left, random.nextInt(10) == 0 ? null : generate(arguments[arguments.length - 1], random));
+                    "key-" + left,
+                    random.nextInt(10) == 0 && type.getRawType() == List.class
+                            ? null
+                            : generate(arguments[arguments.length - 1], random));
         }
         if (type.getRawType() == List.class) {
             return new ArrayList<>(entries.values());
         }
-        return entries.containsValue(null) || random.nextBoolean() ? entries : Map.copyOf(entries);
+        return random.nextBoolean() ? entries : Map.copyOf(entries);
     }
 }

@@ -163,7 +163,7 @@ class PodEditsTest {
     void aValueThatTheCodecWouldDropRejectsThePod() {
         assertThatThrownBy(() -> edit(
                         pod -> pod.getSpec().getContainers().get(0).setSecurityContext(new V1SecurityContext() {})))
-                .hasMessageContaining("the webhook failed with IllegalStateException");
+                .hasMessageContaining("the webhook failed with CodecException");
     }
 
     @Test

@@ -30,7 +30,6 @@ import testsupport.Slow;
 @LargeOnly
 class RulesTest {
     private static final List<String> RULES = List.of(
-            "lostValues",
             "links",
             "startOrder",
             "ignoredFields",
@@ -41,7 +40,6 @@ class RulesTest {
             "regeneratedSecrets");
 
     private static final String BUGS = """
-            lostValues         | DOUBLE_BRACES          | V1SecurityContext             | in reconcile() is written as null
             links              | INGRESS_TO_TARGET_PORT | ingresses/a-web               | the port 8080, which services default/a-http lacks
             links              | INGRESS_TO_NO_SERVICE  | ingresses/a-web               | services default/a, which does not exist
             links              | BUDGET_WITHOUT_PODS    | poddisruptionbudgets/a-budget | selects no pod

@@ -48,7 +48,6 @@ import java.util.Map;
 final class Shops {
     enum Bug {
         NONE,
-        DOUBLE_BRACES,
         INGRESS_TO_TARGET_PORT,
         INGRESS_TO_NO_SERVICE,
         BUDGET_WITHOUT_PODS,
@@ -135,7 +134,6 @@ final class Shops {
                                                 .path("/")
                                                 .pathType("Prefix")
                                                 .backend(new V1IngressBackend().service(backend))))));
-        V1SecurityContext security = bug == Bug.DOUBLE_BRACES ? new V1SecurityContext() {} : new V1SecurityContext();
         var template = new V1PodTemplateSpec()
                 .metadata(new V1ObjectMeta()
                         .labels(versioned)
@@ -150,7 +148,7 @@ final class Shops {
                         .addContainersItem(new V1Container()
                                 .name("shop")
                                 .image("shop:" + seen.spec().version())
-                                .securityContext(security.runAsNonRoot(true))
+                                .securityContext(new V1SecurityContext().runAsNonRoot(true))
                                 .addEnvItem(Pods.envFromSecret("TOKEN", name + "-token", "token"))));
         var servers = Rollout.of(
                 seen,

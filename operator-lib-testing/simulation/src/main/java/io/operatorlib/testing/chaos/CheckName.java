@@ -13,7 +13,6 @@ import java.util.stream.Stream;
  * scenario can {@linkplain ChaosScenario#exempt exempt} one object from it.
  */
 enum CheckName {
-    LOST_VALUES,
     LINKS,
     START_ORDER,
     IGNORED_FIELDS,

@@ -23,7 +23,6 @@ import io.operatorlib.testing.internal.rules.InterruptedJobs;
 import io.operatorlib.testing.internal.rules.Judge;
 import io.operatorlib.testing.internal.rules.Links;
 import io.operatorlib.testing.internal.rules.LostStatus;
-import io.operatorlib.testing.internal.rules.LostValues;
 import io.operatorlib.testing.internal.rules.MissingReferences;
 import io.operatorlib.testing.internal.rules.MountedFiles;
 import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
@@ -91,7 +90,6 @@ final class CheckSuite<W> {
         int edits = scenario.editNames().size();
         Survey survey = life.survey();
         return switch (name) {
-            case LOST_VALUES -> prepareRule(name, LostValues::trials, "it applies to every scenario");
             case LINKS ->
                 prepareRule(
                         name,

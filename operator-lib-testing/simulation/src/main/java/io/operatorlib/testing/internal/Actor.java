@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal;
 
-import io.operatorlib.internal.json.DroppedValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -156,7 +155,7 @@ public final class Actor {
         Throwable uncaught = null;
         try {
             if (!process.crashed()) {
-                runBody(body);
+                body.run();
             }
         } catch (Crashed e) {
             uncaught = process.crashed() ? null : e;
@@ -167,19 +166,6 @@ public final class Actor {
         var unused = Thread.interrupted();
         releaseThread.run();
         kernel.end(this, uncaught);
-    }
-
-    @SuppressWarnings("try") // the listener is only closed
-    private void runBody(Runnable body) {
-        try (var unused = DroppedValues.listen(this::noteDropped)) {
-            body.run();
-        }
-    }
-
-    private void noteDropped(DroppedValues.Dropped value) {
-        if (process.isOperator()) {
-            kernel.journal().errors().addDropped(value);
-        }
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.operatorlib.testing.internal;
 import com.google.gson.JsonObject;
 import io.operatorlib.Outcome;
 import io.operatorlib.ValueInternals;
-import io.operatorlib.internal.json.DroppedValues.Dropped;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.steps.StepFailure;
@@ -11,10 +10,8 @@ import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.ApiRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -35,7 +32,6 @@ public final class OperatorErrors {
     private final GeneratedValues generated;
     private final Map<String, Predicate<Outcome.Failed>> harmless = new HashMap<>();
     private final Map<String, String> immutable = new TreeMap<>();
-    private final Set<Dropped> dropped = new LinkedHashSet<>();
     private String exception = "";
     private String refusedWrite = "";
     private String refusal = "";
@@ -83,15 +79,6 @@ public final class OperatorErrors {
     /** The API server's reason for each object whose last write would have changed an immutable field. */
     public List<String> listImmutable() {
         return immutable.values().stream().map(this::readMessage).toList();
-    }
-
-    void addDropped(Dropped value) {
-        dropped.add(value);
-    }
-
-    /** The values that the codec has written as null. */
-    public List<Dropped> listDropped() {
-        return List.copyOf(dropped);
     }
 
     private String readMessage(String answer) {

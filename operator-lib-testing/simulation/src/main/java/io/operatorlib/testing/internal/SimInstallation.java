@@ -73,7 +73,6 @@ public final class SimInstallation {
         String own = operator.namespace().equals("default") ? operator.name() : operator.namespace();
         AdmissionRules rules = new AdmissionRules(
                         operator.name(), operator.admission(), operator.namespaces(), operator.namespaceLabels())
-                .withReconciled(operator.reconciledKinds())
                 .runningIn(own);
         if (!rules.webhooks().isEmpty()) {
             // the manifest has no roles for the lookups of a server outside the cluster

@@ -117,7 +117,6 @@ class ChecksTest {
 
         assertThat(Checks.tests(scenario).map(DynamicTest::getDisplayName))
                 .containsExactly(
-                        "lostValues",
                         "ignoredFields",
                         "immutableFields",
                         "lostStatus",

@@ -3,6 +3,7 @@ package io.operatorlib.fabric8.internal;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
@@ -28,10 +29,12 @@ public final class Models {
         return ForeignClasses.findDeclared(type).orElseGet(Fabric8Serializer::new);
     }
 
-    /** A model as JSON, without nulls. */
+    /** A model as JSON, without nulls. A built-in model omits its null fields, so a null in its JSON stands in a map, and is refused. */
     public static JsonObject toJson(HasMetadata model) {
-        JsonObject json =
-                Codec.SHARED.encodeObject(findSerializer(model.getClass()).write(model));
+        JsonObject written = findSerializer(model.getClass()).write(model).getAsJsonObject();
+        boolean builtIn = model.getClass().getName().startsWith("io.fabric8.kubernetes.api.model.")
+                && !(model instanceof GenericKubernetesResource);
+        JsonObject json = Codec.SHARED.encodeObject(builtIn ? written.asMap() : written);
         if (Json.text(json, "metadata", "name").isEmpty()) {
             throw new IllegalArgumentException("the " + model.getClass().getSimpleName() + " needs metadata.name");
         }
@@ -48,11 +51,17 @@ public final class Models {
         }
         var json = new JsonObject();
         json.add("metadata", metadata);
-        json.add("spec", Codec.SHARED.encode(resource.spec()));
+        if (resource.spec() != null) {
+            json.add("spec", encodeRead(resource.spec()));
+        }
         if (resource.status() != null) {
-            json.add("status", Codec.SHARED.encode(resource.status()));
+            json.add("status", encodeRead(resource.status()));
         }
         return Codec.SHARED.encodeObject(json); // drops the nulls
+    }
+
+    private static JsonElement encodeRead(Object value) {
+        return Codec.SHARED.encodeWithNulls(value, value.getClass());
     }
 
     public static <M extends HasMetadata> M toModel(JsonObject json, Class<M> type) {

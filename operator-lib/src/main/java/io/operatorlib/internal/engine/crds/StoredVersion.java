@@ -53,7 +53,7 @@ record StoredVersion(Kind<?, ?> kind, JsonObject declared, JsonObject visible) {
 
     private JsonElement normalize() {
         try {
-            return Codec.SHARED.encode(Codec.SHARED.decode(kind.spec(), declared, "spec"), kind.spec());
+            return Codec.SHARED.encodeWithNulls(Codec.SHARED.decode(kind.spec(), declared, "spec"), kind.spec());
         } catch (CodecException untyped) {
             return declared;
         }

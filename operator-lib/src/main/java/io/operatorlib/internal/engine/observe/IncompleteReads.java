@@ -33,14 +33,9 @@ public final class IncompleteReads {
     /**
      * Checks that the reconciler would see all values of a spec.
      *
-     * @throws UndecodableException if a value would be lost, or if a whole number does not fit its type
+     * @throws UndecodableException if a value would be lost
      */
     public void checkSpec(Kind<?, ?> kind, JsonObject resource) {
-        try {
-            codec.checkNumbersInSpec(kind, resource);
-        } catch (CodecException e) {
-            throw new UndecodableException(kind.kind() + " " + Json.key(resource), e);
-        }
         List<String> paths = UnreadValues.findInSpec(kind.spec(), resource);
         if (paths.isEmpty()) {
             return;

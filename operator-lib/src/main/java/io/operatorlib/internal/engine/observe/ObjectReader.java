@@ -89,8 +89,11 @@ record ObjectReader(Codec codec) {
         if (WatchSelector.isWhole(selection)) {
             return Projection.whole();
         }
-        Projection ofAuthor = json -> codec.encode(Objects.requireNonNull(
-                selection.projection().apply(ObjectCodec.decode(codec, selection, json)), "it returned null"));
+        Projection ofAuthor = json -> {
+            V kept = Objects.requireNonNull(
+                    selection.projection().apply(ObjectCodec.decode(codec, selection, json)), "it returned null");
+            return codec.encodeWithNulls(kept, kept.getClass());
+        };
         return SeenSecrets.isSecret(KindRef.of(selection)) ? new SecretProjection(ofAuthor) : ofAuthor;
     }
 }

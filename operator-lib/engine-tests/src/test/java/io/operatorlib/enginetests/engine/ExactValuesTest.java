@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
+import io.kubernetes.client.openapi.models.V1NetworkPolicy;
+import io.kubernetes.client.openapi.models.V1NetworkPolicySpec;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
@@ -26,13 +29,16 @@ import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.internal.SimInstallation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Values that the codec cannot keep are reported on the resource. */
-class LostValuesTest {
+/** A value that cannot be written or read exactly fails its step, or makes its object undecodable. */
+class ExactValuesTest {
     record Spec(int bytes) {}
 
     record Status(int bytes) {}
@@ -49,7 +55,6 @@ class LostValuesTest {
     record Kept(String type, long bytes) {}
 
     private static final Kind<Spec, Status> APP = Kind.of("example.com", "v1", "App", Spec.class, Status.class);
-    private static final Controller<Spec, Status> IDLE = Controller.of(APP).reconcile(seen -> Plan.withoutStatus());
     private static final String PATH = "/apis/example.com/v1/namespaces/default/apps/a";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -106,35 +111,26 @@ class LostValuesTest {
     }
 
     @Test
-    void aWebhookRejectsSuchANumberAndAppliesItsRulesToTheCorrectionOfAStoredOne() {
-        SimCluster cluster = installBesideStoredNumber(admitting().controller(IDLE));
+    void aWebhookRejectsSuchANumberAndAdmitsTheCorrectionOfAStoredOne() {
+        SimCluster cluster = installBesideStoredNumber(admitting());
 
-        assertThatThrownBy(() -> cluster.patch(PATH, "{\"spec\": {\"bytes\": 5}}"))
+        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5}}");
+
+        assertThatThrownBy(() -> cluster.patch(PATH, "{\"spec\": {\"bytes\": 4}}"))
                 .hasMessageContaining("cannot shrink");
-        cluster.patch(PATH, "{\"spec\": {\"bytes\": 2000000000}}");
-
-        assertThat(cluster.get(PATH).toString()).contains("\"bytes\":2000000000}");
         assertThatThrownBy(() -> cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000000}}"))
                 .hasMessageContaining("does not fit into an int");
     }
 
     @Test
-    void aWebhookLetsAResourceWithSuchANumberBeDeleted() {
-        SimCluster cluster = installBesideStoredNumber(admitting().controller(IDLE));
+    void aWebhookForDeletionsAsksForTheCorrectionOfSuchANumber() {
+        SimCluster cluster = installBesideStoredNumber(admitting());
+        assertThatThrownBy(() -> cluster.delete(APP, "a")).hasMessageContaining("Correct the spec, and then delete");
 
+        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5}}");
         cluster.delete(APP, "a");
 
         assertThat(cluster.get(PATH)).isEmpty();
-    }
-
-    @Test
-    void aWebhookOnAKindThatIsNotReconciledAdmitsSuchANumber() {
-        SimCluster cluster = installBesideStoredNumber(admitting());
-
-        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000001}}");
-
-        assertThatThrownBy(() -> cluster.patch(PATH, "{\"spec\": {\"bytes\": 5000000000}}"))
-                .hasMessageContaining("cannot shrink");
     }
 
     private static Operator admitting() {
@@ -166,36 +162,92 @@ class LostValuesTest {
                                     schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}"""));
     }
 
+    private <T> SimCluster run(Kind<Spec, T> kind, Controller<Spec, T> controller) {
+        var cluster = SimCluster.running(
+                sim, ports -> Operator.named("apps").crd(Crd.hub(kind)).controller(controller));
+        cluster.create(kind, "a", new Spec(1));
+        sim.pass(MINUTE);
+        return cluster;
+    }
+
+    private static void assertFailed(SimCluster cluster, String... parts) {
+        assertThat(Json.objects(cluster.get(PATH).orElseThrow(), "status", "conditions"))
+                .filteredOn(condition -> Json.text(condition, "type").equals("Reconciled"))
+                .singleElement()
+                .asString()
+                .contains("\"status\":\"False\"")
+                .contains(parts);
+    }
+
     @Test
-    void aClaimInDoubleBracesIsNamedInOneEventAndStaysUnwritten() {
+    void aClaimInDoubleBracesFailsTheStepOfItsPod() {
+        SimCluster cluster = run(APP, Controller.of(APP).owns(V1Pod.class).reconcile(seen -> {
+            var claim = new V1PersistentVolumeClaimVolumeSource() {}.claimName("data");
+            var spec = new V1PodSpec()
+                    .addContainersItem(new V1Container().name("web").image("web:1"))
+                    .addVolumesItem(new V1Volume().name("data").persistentVolumeClaim(claim));
+            return Plan.of(new Status(1))
+                    .apply(new V1Pod().metadata(seen.childMeta("web")).spec(spec));
+        }));
+
+        assertThat(cluster.list("/api/v1/namespaces/default/pods")).isEmpty();
+        assertFailed(
+                cluster, "a-web", "spec.volumes[0].persistentVolumeClaim: the anonymous class", "use chained setters");
+    }
+
+    @Test
+    void aNullLabelFailsTheStepOfItsPolicy() {
+        SimCluster cluster =
+                run(APP, Controller.of(APP).owns(V1NetworkPolicy.class).reconcile(seen -> {
+                    var spec = new V1NetworkPolicySpec()
+                            .podSelector(new V1LabelSelector().putMatchLabelsItem("team", null));
+                    return Plan.of(new Status(1))
+                            .apply(new V1NetworkPolicy()
+                                    .metadata(seen.childMeta("clients"))
+                                    .spec(spec));
+                }));
+
+        assertThat(cluster.list("/apis/networking.k8s.io/v1/namespaces/default/networkpolicies"))
+                .isEmpty();
+        assertFailed(cluster, "a-clients", "spec.podSelector.matchLabels.team: a null in a map");
+    }
+
+    @Test
+    void aStatusThatCannotBeWrittenIsReportedInTheCondition() {
+        record Members(Map<String, String> roles) {}
+        var kind = Kind.of("example.com", "v1", "App", Spec.class, Members.class);
+
+        SimCluster cluster = run(
+                kind,
+                Controller.of(kind).reconcile(seen -> Plan.of(new Members(Collections.singletonMap("first", null)))));
+
+        assertFailed(cluster, "roles.first: a null in a map");
+    }
+
+    @Test
+    void aNumberOfAReferencedResourceThatDoesNotFitNeverReachesTheReconciler() {
+        record Wide(long bytes) {}
+        var theirs = Kind.of("other.example.com", "v1", "Quota", Wide.class, Status.class);
+        var ours = Kind.of("other.example.com", "v1", "Quota", Spec.class, Status.class);
+        List<Integer> seenBytes = new ArrayList<>();
+        var controller = Controller.of(APP)
+                .referencesLocal(ours, app -> Set.of("q"))
+                .reconcile(seen -> {
+                    seen.watched(ours)
+                            .forEach(quota -> seenBytes.add(quota.spec().bytes()));
+                    return Plan.of(new Status(1));
+                });
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("apps")
                         .crd(Crd.hub(APP))
-                        .controller(Controller.of(APP).owns(V1Pod.class).reconcile(seen -> {
-                            var claim = new V1PersistentVolumeClaimVolumeSource() {}.claimName("data");
-                            return Plan.of(new Status(seen.spec().bytes()))
-                                    .apply(new V1Pod()
-                                            .metadata(seen.childMeta("web"))
-                                            .spec(new V1PodSpec()
-                                                    .addContainersItem(new V1Container()
-                                                            .name("web")
-                                                            .image("web:1"))
-                                                    .addVolumesItem(new V1Volume()
-                                                            .name("data")
-                                                            .persistentVolumeClaim(claim))));
-                        })));
+                        .crd(Crd.hub(theirs))
+                        .controller(controller));
+        cluster.create(theirs, "q", new Wide(5_000_000_000L));
         cluster.create(APP, "a", new Spec(1));
         sim.pass(MINUTE);
-        cluster.patch(PATH, "{\"spec\": {\"bytes\": 5}}");
-        sim.pass(MINUTE);
 
-        List<JsonObject> events = cluster.list("/api/v1/namespaces/default/events");
-        assertThat(events)
-                .singleElement()
-                .asString()
-                .contains("Warning", "ValueNotWritten", "LostValuesTest$1", "V1Volume.persistentVolumeClaim");
-        assertThat(cluster.get("/api/v1/namespaces/default/pods/a-web").toString())
-                .contains("emptyDir");
+        assertThat(seenBytes).isEmpty();
+        assertFailed(cluster, "Undecodable", "spec.bytes: 5000000000 does not fit into an int");
     }
 }

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * The stored format of what a resource remembers about the external objects of one kind that holds data: one remembered value for each
- * object, and a second one if the kind names its ID. A deleted resource can have one more, for the objects that its cleanups have missed. The keys have a form that all releases hide from the reconciler.
+ * object, and a second one if the kind names its ID. A deleted resource can have one more, for the objects that its cleanups have missed.
+ * The keys have a form that all releases hide from the reconciler.
  *
  * @param prefix of all keys of the kind
  * @param owner the resource's key in the system. A copy of the resource with another key has other objects, and so other records

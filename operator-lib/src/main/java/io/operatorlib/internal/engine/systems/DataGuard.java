@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * {@code listed}, and counts only beside it. So a user who removes that one record accepts both a missing and a replaced object.
  *
  * <p><b>Guarantees.</b> A missing object with the record {@code listed} is not created, one with another ID gets no update, and an object without a record is not pruned.
- * An object that was missing at the end of a cleanup is not deleted with its resource. Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
+ * An object that was missing at the end of a cleanup is not deleted with its resource.
+ * Each record is stored before the write that it excuses, so neither a crash nor a revert leads to a refusal. No record skips a write.
  *
  * @param deletesAll whether the resource is deleted with all its objects, even unknown ones
  * @param owner the key by which the system lists the objects of the resource

@@ -200,9 +200,19 @@ final class Placeholders {
                 .map(JsonPrimitive::new);
     }
 
+    /** The codec refuses a number beyond its Java type, for which a schema may have only a format. */
+    private static boolean fitsFormat(JsonElement value, JsonObject schema) {
+        int bits = Json.text(schema, "format").equals("int32") ? Integer.SIZE : Long.SIZE;
+        return !(Json.text(schema, "type").equals("integer")
+                        && value instanceof JsonPrimitive number
+                        && number.isNumber())
+                || number.getAsBigDecimal().toBigInteger().bitLength() < bits;
+    }
+
     private static boolean fits(JsonElement value, JsonObject schema) {
         try {
-            return SchemaObjections.to(value, schema).isEmpty();
+            return fitsFormat(value, schema)
+                    && SchemaObjections.to(value, schema).isEmpty();
         } catch (PatternSyntaxException ofGo) {
             return true;
         }

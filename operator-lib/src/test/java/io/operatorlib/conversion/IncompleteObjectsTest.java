@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.Kind;
 import io.operatorlib.crd.Default;
 import io.operatorlib.crd.ListMapKeys;
@@ -127,5 +128,13 @@ class IncompleteObjectsTest {
         assertThatThrownBy(() -> conversion.convert(object("v1", "spec: {}").toString(), "v2"))
                 .isInstanceOf(ConversionException.class)
                 .hasMessageContaining("spec.name: is required, because the converter fails");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"int32, 2147483647", "int64, 9223372036854775807"})
+    void theOtherValueOfTheLargestNumberFitsItsType(String format, long largest) {
+        var schema = new SchemaNode(Json.parse("{type: integer, format: " + format + "}"));
+
+        assertThat(Placeholders.other(new JsonPrimitive(largest), schema)).hasToString(Long.toString(largest - 1));
     }
 }

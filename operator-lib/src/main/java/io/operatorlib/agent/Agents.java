@@ -4,21 +4,17 @@ import io.operatorlib.internal.Termination;
 import io.operatorlib.internal.http.AgentClient;
 import io.operatorlib.internal.http.AgentServer;
 import io.operatorlib.internal.http.AgentToken;
-import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.Scheduler;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * The HTTP client with which an operator queries the state of its {@linkplain Agent agents}: each at its pod's address,
  * all at the same port. Safe for use by many threads. {@link #run} is the {@code main} of an agent.
  *
  * <p><b>Guarantees.</b> A reply comes from the agent with the given name, even if its address has passed to another pod.
- * With a token, only its holders can make a request or a reply, and an old reply is not accepted again.
+ * Only the holders of the token can make a request or a reply, and an old reply is not accepted again.
  *
  * <p><b>Limits.</b> The connection is not encrypted, and a recorded request can be repeated. Report no secrets.
  */
@@ -26,10 +22,7 @@ public final class Agents {
     /** Longer than any grace period: the kubelet kills the process first. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(10);
 
-    private static final Logger LOG = Loggers.get(Agents.class);
-
     private final AgentClient client;
-    private final AtomicBoolean warned = new AtomicBoolean();
 
     /**
      * A client.
@@ -57,15 +50,6 @@ public final class Agents {
         return client.ask(addresses, revision, state, new AgentToken(token));
     }
 
-    /** As {@link #ask(SortedMap, long, Class, String)}, for agents without a token. The first call logs a warning. */
-    public <T> SortedMap<String, T> ask(SortedMap<String, String> addresses, long revision, Class<T> state)
-            throws InterruptedException {
-        if (!warned.getAndSet(true)) {
-            LOG.warn("the replies of agents are not authenticated: pass a token to Agents.ask and Agents.run");
-        }
-        return client.ask(addresses, revision, state, null);
-    }
-
     /**
      * Runs an agent as the program of this process, until it ends or the process is terminated. Serves the kubelet's
      * probes at {@code /ready} and {@code /live}.
@@ -77,20 +61,7 @@ public final class Agents {
      */
     public static void run(Agent agent, String name, InetSocketAddress address, Scheduler scheduler, String token)
             throws InterruptedException {
-        serve(agent, name, address, scheduler, new AgentToken(token));
-    }
-
-    /** As {@link #run(Agent, String, InetSocketAddress, Scheduler, String)}, but answers every client, and logs a warning. */
-    public static void run(Agent agent, String name, InetSocketAddress address, Scheduler scheduler)
-            throws InterruptedException {
-        LOG.warn("the agent answers every client: pass a token to Agents.run and Agents.ask agent={}", name);
-        serve(agent, name, address, scheduler, null);
-    }
-
-    private static void serve(
-            Agent agent, String name, InetSocketAddress address, Scheduler scheduler, @Nullable AgentToken token)
-            throws InterruptedException {
-        var server = AgentServer.start(agent, name, address, token);
+        var server = AgentServer.start(agent, name, address, new AgentToken(token));
         try (var termination = Termination.watch(SHUTDOWN_LIMIT)) {
             scheduler.fork("termination", () -> {
                 try {

@@ -3,6 +3,7 @@ package io.operatorlib.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.internal.http.AgentServer;
+import io.operatorlib.internal.http.AgentToken;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,9 +49,11 @@ class AgentsTest {
         }
     }
 
+    private static final String TOKEN = "a token of the agents";
+
     private final Fake agent = new Fake();
-    private final AgentServer server =
-            AgentServer.start(agent, "db-1", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);
+    private final AgentServer server = AgentServer.start(
+            agent, "db-1", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new AgentToken(TOKEN));
     private final Agents agents = new Agents(server.address().getPort());
 
     @AfterEach
@@ -59,7 +62,7 @@ class AgentsTest {
     }
 
     private Map<String, State> ask(String name) throws InterruptedException {
-        return agents.ask(new TreeMap<>(Map.of(name, "127.0.0.1")), 7, State.class);
+        return agents.ask(new TreeMap<>(Map.of(name, "127.0.0.1")), 7, State.class, TOKEN);
     }
 
     private int status(String path) throws Exception {
@@ -83,7 +86,7 @@ class AgentsTest {
         assertThat(ask("db-1")).as("it does not know yet").isEmpty();
         agent.state = Optional.of(new State("db-1", 1, List.of("a")));
         assertThat(ask("db-2")).as("its address was another one's").isEmpty();
-        assertThat(agents.ask(new TreeMap<>(Map.of("db-1", "127.255.255.253")), 7, State.class))
+        assertThat(agents.ask(new TreeMap<>(Map.of("db-1", "127.255.255.253")), 7, State.class, TOKEN))
                 .as("nobody is there")
                 .isEmpty();
     }

@@ -64,7 +64,7 @@ public final class PostgresOperator {
     public static void main(String[] args) {
         var agents = new Agents(PostgresCluster.STATE_PORT);
         var poller = new InstancePoller(
-                (addresses, revision) -> new Instances(agents.ask(addresses, revision, InstanceState.class)),
+                new UnsignedAgents(PostgresCluster.STATE_PORT),
                 token -> (addresses, revision) ->
                         new Instances(agents.ask(addresses, revision, InstanceState.class, token)));
         installed(poller).run(args);

@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Reads the states of agents over HTTP. Thread-safe. */
@@ -37,7 +36,7 @@ public final class AgentClient {
     private final int port;
     private final PodHttp client = PodHttp.create(PATIENCE);
 
-    /** @param signature of the request; empty without a token */
+    /** @param signature of the request */
     private record Question(String signature, CompletableFuture<PodHttp.Reply> reply) {}
 
     public AgentClient(int port) {
@@ -46,7 +45,7 @@ public final class AgentClient {
 
     /** The answers by the names of the agents. Agents that do not answer, or not with the given token, are missing. */
     public <T> SortedMap<String, T> ask(
-            SortedMap<String, String> addresses, long revision, Class<T> type, @Nullable AgentToken token)
+            SortedMap<String, String> addresses, long revision, Class<T> type, AgentToken token)
             throws InterruptedException {
         var asked = new TreeMap<String, Question>();
         addresses.forEach((name, address) -> asked.put(name, ask(name, address, revision, token)));
@@ -70,21 +69,18 @@ public final class AgentClient {
         return answers;
     }
 
-    private static boolean hasOtherToken(String asked, PodHttp.Reply response, @Nullable AgentToken token) {
-        if (token == null || response.status() != 200) {
+    private static boolean hasOtherToken(String asked, PodHttp.Reply response, AgentToken token) {
+        if (response.status() != 200) {
             return response.status() == 403;
         }
         String signature = response.headers().getOrDefault(AgentToken.SIGNATURE.toLowerCase(Locale.ROOT), "");
         return !AgentToken.matches(token.signReply(asked, response.body()), signature);
     }
 
-    private Question ask(String name, String address, long revision, @Nullable AgentToken token) {
+    private Question ask(String name, String address, long revision, AgentToken token) {
         String host = address.contains(":") ? "[" + address + "]" : address;
         String query = "agent=" + name + "&revision=" + revision;
         String url = "http://" + host + ":" + port + "/state?" + query;
-        if (token == null) {
-            return new Question("", client.get(url, Map.of()));
-        }
         String nonce = UUID.randomUUID().toString();
         String signature = token.signRequest(query, nonce);
         return new Question(

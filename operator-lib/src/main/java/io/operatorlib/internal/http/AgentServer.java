@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Serves the state of an agent over HTTP, for its operator and the kubelet. */
 public final class AgentServer implements AutoCloseable {
@@ -32,9 +31,8 @@ public final class AgentServer implements AutoCloseable {
      * Starts to listen.
      *
      * @param name the name of the agent; a request for another name gets 404, because the address may have been reused
-     * @param token null if requests for the state need no signature
      */
-    public static AgentServer start(Agent agent, String name, InetSocketAddress address, @Nullable AgentToken token) {
+    public static AgentServer start(Agent agent, String name, InetSocketAddress address, AgentToken token) {
         HealthServer.prepare();
         var threads = new RequestThreads("http", THREADS);
         try {
@@ -57,8 +55,7 @@ public final class AgentServer implements AutoCloseable {
         return server.getAddress();
     }
 
-    private static void state(HttpExchange exchange, Agent agent, String name, @Nullable AgentToken token)
-            throws IOException {
+    private static void state(HttpExchange exchange, Agent agent, String name, AgentToken token) throws IOException {
         Matcher question =
                 QUESTION.matcher(String.valueOf(exchange.getRequestURI().getQuery()));
         if (!question.matches() || !question.group(1).equals(name)) {
@@ -67,15 +64,13 @@ public final class AgentServer implements AutoCloseable {
         }
         String nonce = String.valueOf(exchange.getRequestHeaders().getFirst(AgentToken.NONCE));
         String signature = String.valueOf(exchange.getRequestHeaders().getFirst(AgentToken.SIGNATURE));
-        if (token != null && !AgentToken.matches(token.signRequest(question.group(), nonce), signature)) {
+        if (!AgentToken.matches(token.signRequest(question.group(), nonce), signature)) {
             answer(exchange, 403, "");
             return;
         }
         var state = agent.state(Long.parseLong(question.group(2)));
         String body = state.map(CODEC::encode).map(Object::toString).orElse("");
-        if (token != null) {
-            exchange.getResponseHeaders().set(AgentToken.SIGNATURE, token.signReply(signature, body));
-        }
+        exchange.getResponseHeaders().set(AgentToken.SIGNATURE, token.signReply(signature, body));
         answer(exchange, state.isPresent() ? 200 : 503, body);
     }
 

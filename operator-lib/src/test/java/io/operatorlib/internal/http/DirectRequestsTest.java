@@ -30,13 +30,18 @@ class DirectRequestsTest {
     private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final Duration DAY = Duration.ofDays(1);
 
+    private static final AgentToken TOKEN = new AgentToken("a token of the agents");
+    private static final String STATE = "{\"lag\":3}";
+
     record State(int lag) {}
 
     private static int start(HttpServer server) {
         server.createContext("/", exchange -> {
             try (exchange) {
+                String request = String.valueOf(exchange.getRequestHeaders().getFirst(AgentToken.SIGNATURE));
+                exchange.getResponseHeaders().set(AgentToken.SIGNATURE, TOKEN.signReply(request, STATE));
                 exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write("{\"lag\":3}".getBytes(StandardCharsets.UTF_8));
+                exchange.getResponseBody().write(STATE.getBytes(StandardCharsets.UTF_8));
             }
         });
         server.start();
@@ -52,7 +57,7 @@ class DirectRequestsTest {
             var addresses = new TreeMap<>(Map.of("db-1", "127.0.0.1"));
 
             Await.within(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(client.ask(addresses, 1, State.class, null))
+                    .untilAsserted(() -> assertThat(client.ask(addresses, 1, State.class, TOKEN))
                             .containsEntry("db-1", new State(3)));
 
             assertThat(questions.about(port)).isEmpty();

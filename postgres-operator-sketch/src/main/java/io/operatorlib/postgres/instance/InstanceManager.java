@@ -6,6 +6,7 @@ import io.operatorlib.postgres.PostgresCluster;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 
 /** The main class in an instance's pod: runs an {@link Instance} with the pod's PostgreSQL. */
 public final class InstanceManager {
@@ -15,6 +16,9 @@ public final class InstanceManager {
         Map<String, String> environment = System.getenv();
         var me = Identity.read(environment);
         String address = Identity.text(environment, "POD_IP");
+        String token = Objects.requireNonNull(
+                environment.get("AGENT_TOKEN"),
+                "this pod has no AGENT_TOKEN: revert spec.image, and first change spec.resources, which replaces the pods");
         OperatorEnvironment ports = OperatorEnvironment.detect();
         var server = new Postgres(
                 new Postgres.Settings(
@@ -27,11 +31,6 @@ public final class InstanceManager {
                 ports.scheduler());
         var at = new InetSocketAddress(address, PostgresCluster.STATE_PORT);
         var instance = new Instance(me, ports, server);
-        String token = environment.get("AGENT_TOKEN");
-        if (token == null) {
-            Agents.run(instance, me.name(), at, ports.scheduler()); // an operator without tokens has created this pod
-        } else {
-            Agents.run(instance, me.name(), at, ports.scheduler(), token);
-        }
+        Agents.run(instance, me.name(), at, ports.scheduler(), token);
     }
 }

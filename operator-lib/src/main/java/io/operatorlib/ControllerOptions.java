@@ -106,7 +106,7 @@ public final class ControllerOptions {
 
     /**
      * Declares that no mapper or predicate connects a resource with an object in another namespace. A namespace that the operator
-     * {@linkplain Operator#skipForbiddenNamespaces skips} then leaves nothing {@linkplain Observed#unknown unknown} in the others.
+     * {@linkplain Operator#namespaces may not watch} then leaves nothing {@linkplain Observed#unknown unknown} in the others.
      */
     public ControllerOptions watchesWithinNamespace() {
         return with(KindOptions.Flag.WITHIN_NAMESPACE);

@@ -107,25 +107,14 @@ public final class Operator {
      *
      * <p>With {@link #run} and {@link #serve}, the variable {@code OPERATORLIB_NAMESPACES} replaces this list, so that
      * an administrator can choose the namespaces. The {@link #installManifest} sets that variable.
+     *
+     * <p>While the API server forbids watching one of them, for example because it was deleted with its Role, its resources wait, and the
+     * operator keeps working in the others. If a resource may depend on an object of that namespace, the library postpones the steps of its
+     * plan that prune, remember or release. An operator that may watch none of its namespaces is not ready.
      */
     public Operator namespaces(List<String> names) {
         names.forEach(name -> Names.requireLabelOrEmpty("a namespace", name));
         return new Operator(parts.withNamespaces(names));
-    }
-
-    /**
-     * Keeps reconciling the other {@link #namespaces} while the API server forbids watching one, for example because it was
-     * deleted with its Role. The resources of that namespace wait. Without this, the whole operator waits.
-     *
-     * <p>An observation lacks the objects of a skipped namespace. If a resource may depend on such an object, the library
-     * postpones the steps of its plan that prune, remember or release.
-     *
-     * <pre>{@code
-     * operator.namespaces(List.of("shop", "billing")).skipForbiddenNamespaces();
-     * }</pre>
-     */
-    public Operator skipForbiddenNamespaces() {
-        return new Operator(parts.withSkipsForbidden(true));
     }
 
     /**

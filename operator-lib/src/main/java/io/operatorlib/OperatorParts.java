@@ -123,11 +123,6 @@ abstract class OperatorParts {
     abstract Map<String, String> namespaceLabels();
 
     @Value.Default
-    boolean skipsForbidden() {
-        return false;
-    }
-
-    @Value.Default
     int port() {
         return Operator.HTTP_PORT;
     }
@@ -275,7 +270,6 @@ abstract class OperatorParts {
                         port() != NO_HTTP,
                         permissions(),
                         namespaces(),
-                        skipsForbidden(),
                         conversion().map(PodEnvironment::fill),
                         admissionRules(),
                         crds(),
@@ -376,7 +370,6 @@ abstract class OperatorParts {
             flags.computeIfAbsent(each.kind(), any -> new HashSet<>()).addAll(each.flags());
             loops.merge(each.kind(), each.loop(), KindOptions::and);
         }
-        return new EngineSettings(
-                namespaces(), namespaceLabels(), skipsForbidden(), loops, shardSettings(by), by, local, flags);
+        return new EngineSettings(namespaces(), namespaceLabels(), loops, shardSettings(by), by, local, flags);
     }
 }

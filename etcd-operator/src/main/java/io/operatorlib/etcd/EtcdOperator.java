@@ -97,8 +97,7 @@ public final class EtcdOperator {
                         /* readsNodes= */ namespaces.isEmpty(),
                         !v1beta2.equals("false"))
                 .leaderElection(ELECTION)
-                .namespaces(namespaces)
-                .skipForbiddenNamespaces();
+                .namespaces(namespaces);
     }
 
     /** The definition for the manifest and the chart. The installation grants what depends on the pod and its namespaces. */

@@ -53,7 +53,6 @@ public final class ServedOperator implements RunningOperator {
      * @param http whether there is an HTTP server for probes and metrics
      * @param permissions the permissions to check at the start
      * @param namespaces the namespaces that the operator watches; none means all
-     * @param skipsForbidden whether the operator is ready without its permissions in these namespaces
      * @param conversion the webhook server, if there is one
      * @param admission the admission webhooks on that server
      * @param crds the CRDs of the operator
@@ -64,7 +63,6 @@ public final class ServedOperator implements RunningOperator {
             boolean http,
             RequiredPermissions permissions,
             List<String> namespaces,
-            boolean skipsForbidden,
             Optional<ConversionServer> conversion,
             AdmissionRules admission,
             List<Crd> crds,
@@ -109,8 +107,7 @@ public final class ServedOperator implements RunningOperator {
                         threads,
                         settings.crds(),
                         answers -> WebhookServer.start(new InetSocketAddress(host, conversion.port()), answers, true)));
-        var access = new AccessCheck(
-                kube, scheduler, settings.permissions(), settings.namespaces(), settings.skipsForbidden());
+        var access = new AccessCheck(kube, scheduler, settings.permissions(), settings.namespaces());
         var served = new ServedOperator(
                 webhook.map(server -> engine.on(environment, server::prepared))
                         .orElseGet(() -> engine.on(environment, crd -> crd)),

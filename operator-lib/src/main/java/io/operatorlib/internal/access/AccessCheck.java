@@ -11,14 +11,14 @@ import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
  * Checks at the start whether the operator has the permissions that it always needs, and logs the missing ones.
  *
  * <p><b>Flow.</b> Each permission is checked by a SelfSubjectAccessReview. While one is missing, all are checked again
- * every {@link #AGAIN}; once none is missing, the check ends.
+ * every {@link #AGAIN}; once none is missing, the check ends. A permission that only some of the watched namespaces lack is named once,
+ * and does not count as missing, because the operator works in the others.
  *
  * <p><b>Limits.</b> Permissions that are revoked later show only in failing reconciles. If the API server refuses
  * access reviews, all permissions count as granted.
@@ -36,26 +36,18 @@ public final class AccessCheck {
     private final Scheduler scheduler;
     private final RequiredPermissions permissions;
     private final List<String> namespaces;
-    private final boolean skipsForbidden;
     private volatile List<String> missing = List.of();
 
     /**
      * A check that has not started.
      *
      * @param namespaces the namespaces that the operator watches; none means all
-     * @param skipsForbidden whether the operator works without its permissions in these namespaces; they are then named once
      */
-    public AccessCheck(
-            KubeApi kube,
-            Scheduler scheduler,
-            RequiredPermissions permissions,
-            List<String> namespaces,
-            boolean skipsForbidden) {
+    public AccessCheck(KubeApi kube, Scheduler scheduler, RequiredPermissions permissions, List<String> namespaces) {
         this.client = new KubeClient(kube);
         this.scheduler = scheduler;
         this.permissions = permissions;
         this.namespaces = List.copyOf(namespaces);
-        this.skipsForbidden = skipsForbidden;
     }
 
     /** Starts the check in its own thread, which an interrupt ends. */
@@ -74,19 +66,16 @@ public final class AccessCheck {
             if (!unplanned.isEmpty()) {
                 LOG.info("permissions are missing that only some plans need missing={}", unplanned);
             }
-            var always = permissions.of(RequiredPermission.Need.ALWAYS).stream()
-                    .collect(Collectors.partitioningBy(
-                            each -> skipsForbidden && !namespaces.isEmpty() && each.namespace() == null));
-            var essential = always.getOrDefault(false, List.of());
-            missing = ask(essential);
+            var always = permissions.of(RequiredPermission.Need.ALWAYS);
+            var occasional = new ArrayList<String>();
+            missing = askEverywhere(always, occasional);
             while (!missing.isEmpty()) {
                 LOG.error(
                         "permissions are missing, grant them to the service account of the operator missing={}",
                         missing);
                 scheduler.sleep(AGAIN);
-                missing = ask(essential);
+                missing = askEverywhere(always, occasional);
             }
-            var occasional = new ArrayList<>(ask(always.getOrDefault(true, List.of())));
             occasional.addAll(ask(permissions.of(RequiredPermission.Need.AT_TIMES, RequiredPermission.Need.MIGRATION)));
             if (occasional.isEmpty()) {
                 LOG.info("all required permissions are granted");
@@ -99,6 +88,17 @@ public final class AccessCheck {
             missing = List.of();
             LOG.warn("the permissions could not be checked problem=\"{}\"", e.getMessage());
         }
+    }
+
+    /** Returns the permissions that are refused in all their places, and replaces the contents of {@code partly} by the other refusals. */
+    private List<String> askEverywhere(List<RequiredPermission> some, List<String> partly) throws InterruptedException {
+        var everywhere = new ArrayList<String>();
+        partly.clear();
+        for (RequiredPermission permission : some) {
+            List<String> refused = ask(List.of(permission));
+            (refused.size() == permission.places(namespaces).size() ? everywhere : partly).addAll(refused);
+        }
+        return everywhere;
     }
 
     private List<String> ask(List<RequiredPermission> some) throws InterruptedException {

@@ -119,7 +119,7 @@ final class EngineContext {
         this.client = new KubeClient(fenced, new KindDiscovery(fenced, primary), holds::isWritable);
         this.caches = new Caches(client, threads, settings.namespaces(), meters);
         this.namespaces = new SelectedNamespaces(caches, settings.namespaceLabels());
-        this.readiness = new CacheReadiness(caches, settings.skipsForbidden() ? settings.namespaces() : List.of());
+        this.readiness = new CacheReadiness(caches, settings.namespaces());
         this.settings = settings;
         this.controllers = List.copyOf(controllers);
         this.events = new EventRecorder(client, operator);

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespaces the namespaces to watch; none means all
  * @param namespaceLabels the labels that a namespace needs for its resources to be reconciled
- * @param skipsForbidden whether the other namespaces are reconciled while one cannot be watched
  * @param loops the settings of controllers, by their kind
  * @param shard null if the operator reconciles all resources
  * @param election that of the operator without shards; null if it has none
@@ -30,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 public record EngineSettings(
         List<String> namespaces,
         Map<String, String> namespaceLabels,
-        boolean skipsForbidden,
         Map<KindRef, KindOptions> loops,
         @Nullable ShardSettings shard,
         @Nullable LeaderElection election,
@@ -42,7 +40,7 @@ public record EngineSettings(
         var quiet = new HashMap<>(loops);
         quiet.replaceAll((kind, loop) ->
                 new KindOptions(loop.backoff(), List.of(), loop.adoption(), loop.readyDespite(), loop.keptKeys()));
-        return new EngineSettings(namespaces, namespaceLabels, skipsForbidden, quiet, shard, election, local, flags);
+        return new EngineSettings(namespaces, namespaceLabels, quiet, shard, election, local, flags);
     }
 
     boolean has(Kind<?, ?> kind, KindOptions.Flag flag) {

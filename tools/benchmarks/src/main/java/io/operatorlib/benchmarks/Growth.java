@@ -148,7 +148,7 @@ public final class Growth {
         first.crash();
         stage.begin();
         var reconciles = new AtomicInteger();
-        stage.start(operator(counting(reconciles)).namespaces(names).skipForbiddenNamespaces());
+        stage.start(operator(counting(reconciles)).namespaces(names));
         stage.await(() -> reconciles.get() >= 5 * size);
     }
 

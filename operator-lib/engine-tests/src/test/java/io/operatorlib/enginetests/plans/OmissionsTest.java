@@ -52,7 +52,6 @@ class OmissionsTest {
         shop.forbid("namespaces/" + shop.addNamespace());
         shop.start(Operator.named("apps")
                 .crd(Crd.hub(APP))
-                .skipForbiddenNamespaces()
                 .controller(Controller.of(APP)
                         .cleanup(FINALIZER, seen -> EMPTY)
                         .watches(V1Secret.class, secret -> Set.of(shop.key("a")))

@@ -177,7 +177,6 @@ interface PruneCases {
         String other = shop().addNamespace();
         var operator = Operator.named("apps")
                 .crd(Crd.hub(APP))
-                .skipForbiddenNamespaces()
                 .controller(owner().watches(V1Secret.class, secret -> Set.of(shop().key("a")))
                         .reconcile(seen -> map(
                                         seen, "" + seen.watched(V1Secret.class).size())

@@ -82,7 +82,6 @@ final class ProgramOperator {
         options = program.is(Trait.NO_SHORTCUTS) ? ValueInternals.withoutShortcuts(options) : options;
         options = referencesClaims() ? options.plansMay(V1PersistentVolumeClaim.class, "patch") : options;
         return operator.namespaces(watched.stream().map(now::namespace).toList())
-                .skipForbiddenNamespaces()
                 .options(options);
     }
 

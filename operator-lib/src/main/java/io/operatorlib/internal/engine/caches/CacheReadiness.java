@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 /**
  * Waits until the caches are fit to be observed, and knows the namespaces for which they are not.
  *
- * <p><b>Guarantees.</b> The waits pass over an informer only if the operator skips forbidden namespaces, and the API server
- * forbids a watch in the informer's namespace. That namespace is {@linkplain #holdsBack held back} until each of its informers
+ * <p><b>Guarantees.</b> The waits pass over an informer only if the API server forbids a watch in the informer's namespace, and none in
+ * another of the operator's namespaces. That namespace is {@linkplain #holdsBack held back} until each of its informers
  * has made the list for which the others were awaited.
  */
 public final class CacheReadiness {
@@ -28,10 +28,10 @@ public final class CacheReadiness {
     private final Set<String> skippable;
     private volatile Map<Informer, Long> relists = Map.of();
 
-    /** @param skippable the namespaces without which the operator works */
+    /** @param skippable the namespaces that the operator watches; none if it watches all */
     public CacheReadiness(Caches caches, List<String> skippable) {
         this.caches = caches;
-        this.skippable = Set.copyOf(skippable);
+        this.skippable = skippable.size() > 1 ? Set.copyOf(skippable) : Set.of();
     }
 
     @FunctionalInterface
@@ -73,7 +73,11 @@ public final class CacheReadiness {
 
     /** Tells whether the operator works without this informer now. */
     public boolean isSkipped(Informer informer) {
-        return any(informer.query().namespace(), each -> each.health().forbidden());
+        return isForbidden(informer.query().namespace()) && !skippable.stream().allMatch(this::isForbidden);
+    }
+
+    private boolean isForbidden(String namespace) {
+        return any(namespace, each -> each.health().forbidden());
     }
 
     /** Tells whether the resources of a namespace have to wait for their caches. */

@@ -118,8 +118,7 @@ class AccessTest {
                                 List.of(Crd.hub(World.GREETING)),
                                 CrdPolicy.APPLY,
                                 List.of(ValueInternals.declarationsOf(CONTROLLER))),
-                        List.of(),
-                        false);
+                        List.of());
                 checks.add(check);
                 check.start();
             });

@@ -136,7 +136,7 @@ class DryRunTest {
         var output = new StringBuilder();
         var crds = new CrdRegistration(
                 List.of(), "greeter", CrdPolicy.CHECK, crd -> crd, List.of(), List.of(), new DeletedCrds());
-        var settings = new EngineSettings(List.of(), Map.of(), false, Map.of(), null, null, false, Map.of());
+        var settings = new EngineSettings(List.of(), Map.of(), Map.of(), null, null, false, Map.of());
         world.sim.program(
                 "dry-run",
                 () -> world.server.as(Caller.ADMIN),

@@ -62,7 +62,7 @@ class IncompleteObservationTest {
     @Test
     void theStatusRecoversWhenAnEmptyNamespaceIsNoLongerForbidden() {
         shop.forbid("namespaces/" + shop.addNamespace());
-        shop.start(OPERATOR.skipForbiddenNamespaces());
+        shop.start(OPERATOR);
         shop.declare("a", "");
         shop.pass(Duration.ofSeconds(5));
         assertThat(shop.said("a", "Ready")).startsWith("False");

@@ -209,7 +209,6 @@ class ReferencesTest {
         world.sim.begin(forbidden);
         site.start(Operator.named("greeter")
                 .namespaces(List.of("default", "vault"))
-                .skipForbiddenNamespaces()
                 .controller(Way.DECLARED.controller()));
         assertThat(site.reconciled("g0")).contains("WatchFailed", "may not watch the namespace vault");
 

@@ -140,16 +140,16 @@ class ReportedElsewhereTest {
 
     /** https://github.com/operator-framework/java-operator-sdk/issues/1405 */
     @Test
-    void aNamespaceThatCannotBeWatchedIsNamedUntilItCan() {
+    void anOperatorThatCanWatchNoneOfItsNamespacesNamesThemUntilItCan() {
         world.greet("hello", "a");
         var forbidden = new ApiFault.Refuse(
-                request -> request.path().contains("/namespaces/other/"), 403, "Forbidden", Duration.ZERO);
+                request -> request.path().matches(".*/namespaces/\\w+/.*"), 403, "Forbidden", Duration.ZERO);
         world.sim.begin(forbidden);
         world.start(operator(World.GREETING).namespaces(List.of("default", "other")));
 
         world.sim.pass(MINUTE);
         assertThat(world.running.get(0).ready()).isFalse();
-        assertThat(world.running.get(0).problems()).isNotEmpty().allMatch(problem -> problem.contains("/other/"));
+        assertThat(world.running.get(0).problems()).anyMatch(problem -> problem.contains("/other/"));
         world.sim.end(forbidden);
 
         awaitPage("hello", "a");
@@ -164,7 +164,7 @@ class ReportedElsewhereTest {
     }
 
     private static Operator skipping() {
-        return operator(World.GREETING).namespaces(List.of("default", "other")).skipForbiddenNamespaces();
+        return operator(World.GREETING).namespaces(List.of("default", "other"));
     }
 
     @Test

@@ -63,8 +63,24 @@ abstract class OperatorParts {
     /** The CRDs with what the controllers and the conversions add to them. */
     List<Crd> crds() {
         return addedCrds().stream()
+                .map(crd -> reportsGeneration(crd.kind()) ? crd : new CrdInternals(crd).withoutDefaultStatus())
                 .map(crd -> crd.versions().size() == 1 ? crd : addUse(crd))
                 .toList();
+    }
+
+    /** The library adds nothing to a plain status, or to that of an imperative reconciler. */
+    private boolean reportsGeneration(Kind<?, ?> hub) {
+        var own = controllers().stream()
+                .filter(each -> each.kind().group().equals(hub.group())
+                        && each.kind().kind().equals(hub.kind()))
+                .toList();
+        return !own.isEmpty()
+                && own.stream().noneMatch(each -> each.isImperative() || hasPlainStatus(KindRef.of(each.kind())));
+    }
+
+    private boolean hasPlainStatus(KindRef kind) {
+        return options().stream()
+                .anyMatch(each -> each.kind().equals(kind) && each.flags().contains(KindOptions.Flag.PLAIN_STATUS));
     }
 
     private Crd addUse(Crd crd) {

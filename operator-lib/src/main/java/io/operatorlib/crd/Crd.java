@@ -7,6 +7,7 @@ import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.InstalledSchema;
 import io.operatorlib.internal.schema.KeepAnnotations;
@@ -43,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  * and from the annotations of this package. The status subresource is always on. The status has {@code conditions} and
  * {@code observedGeneration} even if its type does not name them. To keep a CRD that you already publish, use
  * {@link #fromManifest(URL, Kind)} instead.
+ *
+ * <p>A new resource has the status {@code observedGeneration: 0}, so that Flux and Helm 4 wait for the operator. Reconcilers do not see it. An
+ * operator leaves this default out if it has no controller for the kind, or one that writes a plain status. So does a CRD whose status has a
+ * rule of its own, or a field with a default.
  */
 public final class Crd {
     private final CrdVersion hub;
@@ -303,16 +308,6 @@ public final class Crd {
     }
 
     /**
-     * Gives a resource the status {@code observedGeneration: 0} until the operator reports one. Flux and
-     * {@code helm install --wait} of Helm 4 take a resource without a status for ready; with this default they wait for the
-     * operator. Reconcilers see no status until then. It applies to the stored version.
-     */
-    public Crd defaultStatus() {
-        requireGenerated();
-        return with(settings.withDefaultStatus(true));
-    }
-
-    /**
      * Sets further names that kubectl accepts, for example {@code po} for pods.
      *
      * <p>Choose names that no other CRD of the group has, because a first installation waits until all names are free. If a
@@ -423,6 +418,11 @@ public final class Crd {
         return used;
     }
 
+    /** This CRD for an operator that never reports a generation, so that a tool would wait for ever. */
+    Crd withoutDefaultStatus() {
+        return isGenerated() ? with(settings.withDefaultStatus(false)) : this;
+    }
+
     CrdSettings settings() {
         return settings;
     }
@@ -498,8 +498,7 @@ public final class Crd {
         var versions = new JsonArray();
         JsonObject stored = hub.tree(true).deepCopy();
         if (settings.defaultStatus()) {
-            Json.object(stored, "schema", "openAPIV3Schema", "properties", "status")
-                    .add("default", Json.parse("{\"observedGeneration\":0}"));
+            DefaultStatus.addTo(Json.object(stored, "schema", "openAPIV3Schema"));
         }
         versions.add(stored);
         settings.spokes().forEach(spoke -> versions.add(spoke.tree(false)));

@@ -43,6 +43,11 @@ public record CrdInternals(Crd crd) {
         return crd.settings().computedStatus();
     }
 
+    /** The CRD for an operator that never reports a generation in its status. */
+    public Crd withoutDefaultStatus() {
+        return crd.withoutDefaultStatus();
+    }
+
     /** The revision of {@link Crd#acceptNarrowing}; 0 without one. */
     public long acceptedNarrowing() {
         return AcceptedNarrowing.in(crd.manifest());

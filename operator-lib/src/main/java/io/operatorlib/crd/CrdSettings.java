@@ -62,7 +62,7 @@ abstract class CrdSettings {
 
     @Value.Default
     boolean defaultStatus() {
-        return false;
+        return true;
     }
 
     @Value.Default

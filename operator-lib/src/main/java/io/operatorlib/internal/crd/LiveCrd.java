@@ -7,6 +7,7 @@ import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.internal.schema.DefinitionDiff;
 import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.Release;
@@ -46,10 +47,11 @@ public record LiveCrd(JsonObject json) {
                         .isPresent();
     }
 
-    /** Tells whether the revision or the release is missing, or older than that of the given CRD, or if other metadata of its file is missing. */
+    /** Tells whether the revision or the release is missing, or older than that of the given CRD, or if other metadata of its file is missing. The same holds if only one of the two has the default status. */
     boolean needsAnnotations(Crd crd) {
         var desired = new CrdInternals(crd);
         return SchemaRevision.of(json) < desired.revision()
+                || DefaultStatus.isIn(manifest()) != DefaultStatus.isIn(desired.manifest())
                 || (!crd.isGenerated() && lacksMetadataOf(desired.tree()))
                 || desired.release()
                         .filter(ours -> release()

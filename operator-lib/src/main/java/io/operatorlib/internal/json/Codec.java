@@ -251,7 +251,7 @@ public final class Codec {
         }
     }
 
-    /** See {@code Crd.defaultStatus}. No operator reports it, because generations start at 1. */
+    /** See {@code DefaultStatus}. No operator reports it, because generations start at 1. */
     public static boolean isDefaultStatus(@Nullable JsonElement status) {
         return status instanceof JsonObject fields
                 && fields.size() == 1

@@ -136,8 +136,9 @@ public final class DefinitionDiff {
 
     private void added(String name) {
         boolean converted = !strategy(desired.conversion()).equals("None");
-        boolean alike =
-                desired.versions().stream().allMatch(other -> Json.equal(desired.schema(other), desired.schema(name)));
+        JsonObject schema = DefaultStatus.removeFrom(desired.schema(name).deepCopy());
+        boolean alike = desired.versions().stream()
+                .allMatch(other -> Json.equal(DefaultStatus.removeFrom(desired.schema(other).deepCopy()), schema));
         add(
                 converted || alike || !desired.serves(name) ? Impact.SAFE : Impact.RISKY,
                 name,

@@ -144,7 +144,10 @@ final class SchemaDiff {
     private void byDefault(JsonObject old, JsonObject now, String path) {
         JsonElement before = old.get("default");
         JsonElement after = now.get("default");
-        if (!Json.equal(before, after)) {
+        boolean ofLibrary = path.equals(".status")
+                && (before == null || after == null)
+                && (DefaultStatus.is(before) || DefaultStatus.is(after));
+        if (!Json.equal(before, after) && !ofLibrary) {
             add(Impact.RISKY, path, "default " + ValueDiff.changed(before, after));
         }
     }

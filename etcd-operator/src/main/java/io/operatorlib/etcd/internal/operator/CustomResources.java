@@ -63,7 +63,6 @@ public final class CustomResources {
     private static Crd old(Crd hub, CrdVersion version) {
         return hub.spoke(version.preservingUnknown().deprecated(OLD))
                 .release(RELEASE)
-                .defaultStatus()
                 .adoptExisting();
     }
 }

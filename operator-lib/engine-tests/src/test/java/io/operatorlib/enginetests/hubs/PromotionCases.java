@@ -104,13 +104,13 @@ interface PromotionCases {
     @Test
     default void theCheckHidesTheDefaultStatusFromTheConversionAsTheWebhookDoes() throws InterruptedException {
         Notes notes = site().notes;
-        site().register(notes.first().defaultStatus());
+        site().register(notes.first());
         site().await(() -> site().create("new", "size: 1"));
         assertThat(site().client()
                         .get(KindRef.of(notes.v1()), HubChangeCases.key("new"))
                         .has("status"))
                 .isTrue();
-        Crd promoted = notes.promoted().defaultStatus().convertedBy(ConversionWebhook.url("https://127.0.0.1:1"));
+        Crd promoted = notes.promoted().convertedBy(ConversionWebhook.url("https://127.0.0.1:1"));
         var converted = new ArrayList<String>();
         UnaryOperator<String> toHub = resource -> {
             converted.add(resource);

@@ -41,9 +41,9 @@ public final class ReleaseCheck {
     public ReleaseCheck(Crd crd, RevisionFiles files) {
         this.crd = crd;
         this.files = files;
-        this.now = Revision.of(crd);
         this.today = new CrdManifest(Json.parse(crd.json()));
         this.recorded = files.revisionsOf(crd);
+        this.now = Revision.of(crd, recorded);
     }
 
     /** The first problem, as the rest of a sentence that begins with the CRD. */

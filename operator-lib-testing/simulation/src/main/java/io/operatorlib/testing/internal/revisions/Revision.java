@@ -6,6 +6,8 @@ import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.internal.formats.SchemaRevision;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.internal.schema.OtherNameRules;
 import io.operatorlib.internal.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +23,10 @@ import java.util.UUID;
  * @param versions the hub first
  */
 record Revision(String crd, long number, List<String> versions, String checksum) {
-    static Revision of(Crd crd) {
-        return of(YamlReader.STRICT.documents(crd.yaml()).get(0).getAsJsonObject());
+    /** The revision of a CRD, in the form in which it is recorded, if it is. */
+    static Revision of(Crd crd, List<Revision> recorded) {
+        List<Revision> forms = formsOf(YamlReader.STRICT.documents(crd.yaml()).get(0).getAsJsonObject());
+        return forms.stream().filter(recorded::contains).findFirst().orElse(forms.get(0));
     }
 
     static Revision of(JsonObject crd) {
@@ -37,6 +41,20 @@ record Revision(String crd, long number, List<String> versions, String checksum)
                         .map(version -> Json.text(version, "name"))
                         .toList(),
                 UUID.nameUUIDFromBytes(content).toString().replace("-", ""));
+    }
+
+    /**
+     * The revision of a manifest with the default status and without it, first as it is. The library adds that default by itself, so a line that
+     * was recorded in either form still describes the manifest.
+     */
+    static List<Revision> formsOf(JsonObject crd) {
+        var other = new CrdManifest(crd.deepCopy());
+        if (DefaultStatus.isIn(other)) {
+            DefaultStatus.removeFrom(other.schema(other.storage()));
+        } else {
+            DefaultStatus.addTo(other.schema(other.storage()));
+        }
+        return List.of(of(crd), of(other.json()));
     }
 
     static Revision parse(String line, Path file) {

@@ -84,7 +84,7 @@ public final class RevisionFiles {
                 + "; restore it from version control";
         try {
             return Optional.of(YamlReader.STRICT.objects(YamlReader.text(path)).stream()
-                    .filter(manifest -> Revision.of(manifest).equals(revision))
+                    .filter(manifest -> Revision.formsOf(manifest).contains(revision))
                     .map(CrdManifest::new)
                     .findFirst()
                     .orElseThrow(() -> new AssertionError(damaged)));
@@ -97,7 +97,7 @@ public final class RevisionFiles {
     public boolean record(List<Crd> crds) throws IOException {
         var all = new ArrayList<>(lines);
         for (Crd crd : crds) {
-            Revision now = Revision.of(crd);
+            Revision now = Revision.of(crd, recorded);
             if (recorded.contains(now)) {
                 updateManifest(now, crd);
             } else {

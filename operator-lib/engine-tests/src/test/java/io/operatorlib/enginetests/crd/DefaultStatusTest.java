@@ -1,0 +1,99 @@
+package io.operatorlib.enginetests.crd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.Default;
+import io.operatorlib.crd.Rule;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.DefaultStatus;
+import io.operatorlib.testing.CrdRevisions;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The status by which Flux and Helm tell that no operator has seen a resource. */
+class DefaultStatusTest {
+    record Spec() {}
+
+    record Status(int n) {}
+
+    @Rule("self.n > 0")
+    record Ruled(int n) {}
+
+    record Defaulted(@Default("1") int n) {}
+
+    private static final Kind<Spec, Status> APP = kind(Status.class);
+    private static final String CRD = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/apps.example.com";
+    private static final Operator IDLE = Operator.named("apps").crd(Crd.hub(APP));
+    private static final Operator APPS = IDLE.controller(Controller.of(APP).reconcile(seen -> Plan.of(new Status(1))));
+
+    private static <T> Kind<Spec, T> kind(Class<T> status) {
+        return Kind.of("example.com", "v1", "App", Spec.class, status);
+    }
+
+    private static long readGeneration(SimCluster cluster) {
+        JsonObject app = cluster.get("/apis/example.com/v1/namespaces/default/apps/a").orElseThrow();
+        return Json.number(-1, app, "status", "observedGeneration");
+    }
+
+    @Test
+    void anInstalledCrdOfTheSameRevisionGetsItAndANewResourceLagsUntilItIsReconciled() {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+            var former = new CrdManifest(Json.parse(Crd.hub(APP).json()));
+            DefaultStatus.removeFrom(former.schema("v1"));
+            cluster.apply(CRD, former.json().toString());
+            cluster.operator(ports -> APPS.start(ports.environment()));
+            sim.pass(Duration.ofMinutes(1));
+
+            cluster.create(APP, "a", new Spec());
+            assertThat(readGeneration(cluster)).isZero();
+
+            sim.pass(Duration.ofMinutes(1));
+            assertThat(readGeneration(cluster)).isOne();
+        }
+    }
+
+    @Test
+    void anOperatorThatWouldNeverReportAGenerationLeavesItOut() {
+        assertThat(APPS.crdManifests()).contains("observedGeneration: 0");
+        assertThat(List.of(IDLE, APPS.options(ControllerOptions.of(APP).plainStatus())))
+                .noneMatch(operator -> operator.crdManifests().contains("observedGeneration: 0"));
+    }
+
+    @Test
+    void aStatusWithARuleOrADefaultOfItsOwnLeavesItOut() {
+        assertThat(List.of(
+                        Crd.hub(kind(Ruled.class)),
+                        Crd.hub(kind(Defaulted.class)),
+                        Crd.hub(APP).rule("!has(self.status) || self.status.n > 0", "too small")))
+                .noneMatch(crd -> crd.yaml().contains("observedGeneration: 0"));
+    }
+
+    @Test
+    void aRevisionThatWasRecordedWithOrWithoutItStaysValid(@TempDir Path folder) throws IOException {
+        for (var order : List.of(List.of(IDLE, APPS), List.of(APPS, IDLE))) {
+            Path file = Files.createTempDirectory(folder, "").resolve("crd-revisions.txt");
+            CrdRevisions.verify(order.get(0), file);
+            String recorded = Files.readString(file);
+
+            CrdRevisions.verify(order.get(1), file);
+
+            assertThat(file).hasContent(recorded);
+        }
+    }
+}

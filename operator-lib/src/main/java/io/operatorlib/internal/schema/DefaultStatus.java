@@ -1,0 +1,52 @@
+package io.operatorlib.internal.schema;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status {@code observedGeneration: 0}, which the hub of a generated CRD gives to a resource until the operator reports one. Flux and
+ * Helm 4 take a resource without a status for ready, and wait for one with an older generation.
+ *
+ * <p>Reconcilers never see it, so a CRD that gets or loses it has not changed for its author, and needs no new revision.
+ */
+public final class DefaultStatus {
+    private static final JsonObject VALUE = Json.parse("{\"observedGeneration\":0}");
+
+    private DefaultStatus() {}
+
+    /**
+     * Adds it to the schema of a version, with two exceptions. A rule on the status may not hold for it, and the API server would then refuse
+     * the CRD or each update. And the default of a field in the status would make it look like a status that a plan has reported.
+     */
+    public static void addTo(JsonObject schema) {
+        JsonObject status = Json.object(schema, "properties", "status");
+        boolean hasRule = status.has(RuleDiff.KEYWORD)
+                || Json.objects(schema, RuleDiff.KEYWORD).stream()
+                        .anyMatch(rule -> Json.text(rule, "rule").contains(".status"));
+        boolean hasDefault = Json.object(status, "properties").asMap().values().stream()
+                .anyMatch(field -> Json.object(field).has("default"));
+        if (!hasRule && !hasDefault) {
+            status.add("default", VALUE.deepCopy());
+        }
+    }
+
+    /** Tells whether the hub of a CRD has it. */
+    public static boolean isIn(CrdManifest crd) {
+        return is(Json.at(crd.schema(crd.storage()), "properties", "status", "default"));
+    }
+
+    static boolean is(@Nullable JsonElement value) {
+        return Json.equal(VALUE, value);
+    }
+
+    /** Removes it from the schema of a version, and returns that schema. */
+    public static JsonObject removeFrom(JsonObject schema) {
+        JsonObject status = Json.object(schema, "properties", "status");
+        if (is(status.get("default"))) {
+            status.remove("default");
+        }
+        return schema;
+    }
+}

@@ -30,6 +30,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.leader.PodEnvironment;
 import io.operatorlib.internal.schema.CrdManifest;
+import io.operatorlib.internal.schema.ServedSpokes;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
 import io.operatorlib.internal.webhook.UnreadyAddresses;
@@ -84,22 +85,7 @@ abstract class OperatorParts {
     }
 
     private Crd addUse(Crd crd) {
-        return new CrdInternals(crd)
-                .withUse(
-                        computesStatus(KindRef.of(crd.kind())),
-                        findConversionTo(crd.kind()).filter(any -> policy() == CrdPolicy.APPLY));
-    }
-
-    /** A plain status, and that of an imperative reconciler, may hold values that exist nowhere else. */
-    private boolean computesStatus(KindRef kind) {
-        var own = controllers().stream()
-                .filter(each -> KindRef.of(each.kind()).equals(kind))
-                .toList();
-        return own.stream().anyMatch(each -> each.kind().status() != Void.class)
-                && own.stream().noneMatch(Declarations::isImperative)
-                && options().stream()
-                        .noneMatch(each ->
-                                each.kind().equals(kind) && each.flags().contains(KindOptions.Flag.PLAIN_STATUS));
+        return new CrdInternals(crd).withUse(findConversionTo(crd.kind()).filter(any -> policy() == CrdPolicy.APPLY));
     }
 
     private Optional<UnaryOperator<String>> findConversionTo(Kind<?, ?> hub) {
@@ -371,7 +357,39 @@ abstract class OperatorParts {
         }
     }
 
+    /** Refuses a CRD with a spoke or a subresource through which a client would lose values, or escape the validation. */
+    private void refuseBypasses(Crd crd) {
+        CrdManifest manifest = new CrdInternals(crd).manifest();
+        if (crd.versions().size() > 1) {
+            var spokes = new ServedSpokes(new CrdInternals(declared(placedServer(), crd)).manifest());
+            // under another policy, the installed CRD may have a conversion, and the controllers hold what a write
+            // would prune
+            spokes.findLostFields(/* unnamed= */ false)
+                    .filter(any -> policy() == CrdPolicy.APPLY)
+                    .or(spokes::findMissingRules)
+                    .ifPresent(problem -> {
+                        throw new IllegalStateException("the CRD " + crd.name() + " " + problem);
+                    });
+        }
+        boolean scales = manifest.served().stream()
+                .anyMatch(version -> Json.at(manifest.entry(version), "subresources", "scale") != null);
+        for (AdmissionWebhook<?> webhook : admission()) {
+            if (scales
+                    && crd.name()
+                            .equals(webhook.kind().plural() + "."
+                                    + webhook.kind().group())
+                    && settingsOf(webhook).validator().isPresent()
+                    && !settingsOf(webhook).exceptsScale()) {
+                throw new IllegalStateException(
+                        "kubectl scale and autoscalers would change " + crd.name()
+                                + " without asking its admission webhook. Put what it demands of the scaled field into the schema, for example as"
+                                + " @Minimum(1) or @Rule(\"self >= oldSelf\"), and then add .exceptScale() to the webhook. Or remove .scale(...) from the CRD");
+            }
+        }
+    }
+
     private EngineSettings engineSettings(@Nullable LeaderElection by, boolean local) {
+        crds().forEach(this::refuseBypasses);
         controllers().forEach(controller -> requireStatusSubresource(controller.kind()));
         DeclarationChecks.requireDistinctNames(controllers());
         var flags = new HashMap<KindRef, Set<KindOptions.Flag>>();

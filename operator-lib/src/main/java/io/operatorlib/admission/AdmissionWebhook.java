@@ -233,6 +233,14 @@ public final class AdmissionWebhook<S> {
         return new AdmissionWebhook<>(settings.withFailsOpen(true));
     }
 
+    /**
+     * States that the schema alone validates the field that {@code kubectl scale} and autoscalers set. They write to the scale subresource, which
+     * reaches no function. Without this call, an operator does not start if it {@link #validates} a kind whose CRD has that subresource.
+     */
+    public AdmissionWebhook<S> exceptScale() {
+        return new AdmissionWebhook<>(settings.withExceptsScale(true));
+    }
+
     /** The kind whose objects are admitted. */
     public Kind<S, ?> kind() {
         return settings.kind();

@@ -141,7 +141,8 @@ public final class Crd {
 
     /**
      * Adds a <i>spoke</i>: a version that clients can use, but in which nothing is stored. If its fields differ from
-     * the hub's, the operator also needs a {@code Conversion}, or the API server drops those fields.
+     * the hub's, the operator also needs a {@code Conversion}. An operator does not start if it would serve such a spoke without one, or a
+     * spoke without rules beside a hub that has {@linkplain #rule some}.
      *
      * <p>Columns, scale and rules that you set on the CRD belong to the hub. kubectl prefers the newest served version, so release
      * a future hub {@linkplain CrdVersion#unserved unserved}.
@@ -411,9 +412,8 @@ public final class Crd {
     }
 
     /** This CRD with what only its operator knows. The manifest is the same. */
-    Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
-        Crd used = with(
-                settings.withComputedStatus(computedStatus).withOperated(true).withToHub(toHub));
+    Crd withUse(Optional<UnaryOperator<String>> toHub) {
+        Crd used = with(settings.withOperated(true).withToHub(toHub));
         used.tree = sharedTree();
         return used;
     }

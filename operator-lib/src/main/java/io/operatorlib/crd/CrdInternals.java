@@ -35,12 +35,8 @@ public record CrdInternals(Crd crd) {
     }
 
     /** The CRD with what only its operator knows: see {@link CrdSettings}. */
-    public Crd withUse(boolean computedStatus, Optional<UnaryOperator<String>> toHub) {
-        return crd.withUse(computedStatus, toHub);
-    }
-
-    public boolean hasComputedStatus() {
-        return crd.settings().computedStatus();
+    public Crd withUse(Optional<UnaryOperator<String>> toHub) {
+        return crd.withUse(toHub);
     }
 
     /** The CRD for an operator that never reports a generation in its status. */

@@ -34,12 +34,6 @@ abstract class CrdSettings {
         return false;
     }
 
-    /** Whether a controller of the operator computes the whole status anew, so that a hub may drop fields of it. */
-    @Value.Default
-    boolean computedStatus() {
-        return false;
-    }
-
     @Value.Default
     int acceptedNarrowing() {
         return SchemaRevision.NONE;

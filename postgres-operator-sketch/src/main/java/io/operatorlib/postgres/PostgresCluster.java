@@ -37,18 +37,20 @@ public final class PostgresCluster {
             Conversion.hub(KIND).spoke(V1ALPHA1, PostgresCluster::toHub, PostgresCluster::fromHub);
     // endregion
 
+    private static final String NAME_RULE = "self.metadata.name.size() <= 50";
+    private static final String NAME_ADVICE = "metadata.name must be at most 50 characters: pods are named after it";
+
     public static final Crd CRD = Crd.hub(KIND)
-            .revision(1)
+            .revision(2)
+            .acceptNarrowing(2)
             .description("A PostgreSQL primary and its streaming replicas.")
             .shortNames("pg")
             .printerColumn("Instances", ".spec.instances", "integer")
             .printerColumn("Ready", ".status.ready", "integer")
             .printerColumn("Primary", ".status.primary")
             .printerColumn("Status", ".status.phase")
-            .rule(
-                    "self.metadata.name.size() <= 50",
-                    "metadata.name must be at most 50 characters: pods are named after it")
-            .spoke(CrdVersion.of(V1ALPHA1));
+            .rule(NAME_RULE, NAME_ADVICE)
+            .spoke(CrdVersion.of(V1ALPHA1).rule(NAME_RULE, NAME_ADVICE));
 
     /** The port for clients, on which the instance manager's proxy listens. */
     public static final int CLIENT_PORT = 5432;

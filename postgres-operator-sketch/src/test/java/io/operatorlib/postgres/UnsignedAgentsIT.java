@@ -3,20 +3,26 @@ package io.operatorlib.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.agent.AgentConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import testsupport.Await;
 
 class UnsignedAgentsIT {
-    private static final byte[] STATE =
-            "{\"name\":\"db-1\",\"role\":\"EMPTY\",\"data\":{\"system\":\"\",\"synchronous\":\"\"},\"problem\":\"\"}"
-                    .getBytes(StandardCharsets.UTF_8);
+    private static final byte[] STATE = String.join(
+                    "",
+                    Objects.requireNonNull(AgentConfig.write(new V1ConfigMap(), InstanceState.SILENT)
+                                    .getData())
+                            .values())
+            .getBytes(StandardCharsets.UTF_8);
 
     @Test
     void onlyTheAgentWithTheNameAnswers() throws IOException {

@@ -35,8 +35,8 @@ public final class CrdRevisions {
      * control. A later call adds a new revision to them and fails once, so that no build passes with an outdated file.
      *
      * @throws AssertionError if a CRD has no revision, has changed without a higher one, has a hub that its previous
-     *     revision did not know, has a breaking change from any revision since {@link Crd#upgradesFrom}, or begins to serve
-     *     versions with different fields without a conversion
+     *     revision did not know, has a breaking change from any revision since {@link Crd#upgradesFrom}, or serves
+     *     versions with different fields without a conversion, or a spoke without the rules of its hub
      */
     public static void verify(Operator operator, Path file) {
         boolean existed = Files.exists(file);

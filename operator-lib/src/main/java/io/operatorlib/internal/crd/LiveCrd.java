@@ -9,7 +9,6 @@ import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.internal.schema.DefinitionDiff;
-import io.operatorlib.internal.schema.DroppedFields;
 import io.operatorlib.internal.schema.Release;
 import io.operatorlib.internal.schema.SchemaChange;
 import java.util.Comparator;
@@ -107,9 +106,6 @@ public record LiveCrd(JsonObject json) {
         return new CrdInternals(desired.adaptTo(manifest()))
                 .findChangesSince(json).stream()
                         .map(change -> change.excuseIf(restores && change.isNarrowing()))
-                        .map(change -> change.excuseIf(desired.hasComputedStatus()
-                                && change.category() == SchemaChange.Category.LOST_IN_HUB
-                                && DroppedFields.STATUS.covers(change.path())))
                         .toList();
     }
 

@@ -18,7 +18,10 @@ public record Advice(CrdManifest before, CrdManifest after, List<SchemaChange> b
         boolean droppable = breaking.stream().allMatch(SchemaChange::isDroppable);
         String dropping = ", or name the fields that may be lost in Crd.dropping";
         if (needsConversion()) {
-            return "add a conversion between the versions" + (droppable ? dropping : "");
+            return "add a conversion between the versions"
+                    + (droppable && !listDroppable().isEmpty()
+                            ? dropping + ": .dropping(\"" + String.join("\", \"", listDroppable()) + "\")"
+                            : "");
         }
         return withCalls(
                 droppable

@@ -10,9 +10,6 @@ import java.util.stream.Stream;
 public record DroppedFields(List<String> paths) {
     public static final String ANNOTATION = "operatorlib.io/dropped-fields";
 
-    /** No author can declare this, but a status that a controller computes needs no protection. */
-    public static final DroppedFields STATUS = new DroppedFields(List.of(".status"));
-
     private static final Pattern PATH = Pattern.compile("(?!\\.(spec|status)$)(\\.[^.,\\s\\[\\]{}]+(\\[]|\\{})*)+");
 
     /** The fields that any of these manifests declares. */
@@ -35,10 +32,5 @@ public record DroppedFields(List<String> paths) {
         return paths.stream()
                 .anyMatch(dropped -> path.equals(dropped)
                         || (path.startsWith(dropped) && ".[{".indexOf(path.charAt(dropped.length())) >= 0));
-    }
-
-    public DroppedFields and(DroppedFields others) {
-        return new DroppedFields(
-                Stream.concat(paths.stream(), others.paths.stream()).toList());
     }
 }

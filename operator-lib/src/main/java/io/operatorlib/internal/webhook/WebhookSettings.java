@@ -47,4 +47,10 @@ public abstract class WebhookSettings<S> {
     public boolean failsOpen() {
         return false;
     }
+
+    /** Whether the author has stated that the scale subresource needs no validation. */
+    @Value.Default
+    public boolean exceptsScale() {
+        return false;
+    }
 }

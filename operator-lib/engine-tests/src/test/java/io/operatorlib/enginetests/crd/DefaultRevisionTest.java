@@ -8,6 +8,7 @@ import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.enginetests.conversion.Websites;
 import io.operatorlib.internal.formats.SchemaRevision;
@@ -26,9 +27,11 @@ class DefaultRevisionTest {
     @Test
     void aCrdWithoutARevisionGetsTheFirst() {
         assertThat(Operator.named("websites").crd(CRD).crdManifests())
-                .isEqualTo(CRD.revision(1).yaml());
+                .isEqualTo(
+                        new CrdInternals(CRD.revision(1)).withoutDefaultStatus().yaml());
         assertThat(Operator.named("websites").crd(CRD.revision(4)).crdManifests())
-                .isEqualTo(CRD.revision(4).yaml());
+                .isEqualTo(
+                        new CrdInternals(CRD.revision(4)).withoutDefaultStatus().yaml());
     }
 
     @ParameterizedTest

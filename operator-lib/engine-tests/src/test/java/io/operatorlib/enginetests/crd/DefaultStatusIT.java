@@ -15,6 +15,7 @@ import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Await;
@@ -63,7 +64,7 @@ class DefaultStatusIT {
                 install(chart, "working", "2m").run().successful();
                 assertThat(install(chart, "failing", "3s").run().expect(1)).contains("deadline exceeded");
             } finally {
-                running.stop();
+                running.stop(Duration.ofSeconds(20));
             }
         }
     }

@@ -19,6 +19,7 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.extended.ExtendedController;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.crd.CrdRegistrar;
@@ -111,7 +112,8 @@ class ExtendedControllerTest {
 
     @Test
     void aReconcilerOfACustomResourceGetsItsRetriesItsIndexAndItsDeletions() throws InterruptedException {
-        new CrdRegistrar(server.as(Caller.ADMIN), scheduler, "user").register(Crd.hub(NOTE));
+        new CrdRegistrar(server.as(Caller.ADMIN), scheduler, "user")
+                .register(new CrdInternals(Crd.hub(NOTE)).withoutDefaultStatus());
         var wiring = ExtendedController.of(Note.class, NOTE).watch(V1ConfigMap.class, NoteReconcilerKeys::of);
         var reconciler = new NoteReconciler(
                 wiring.informer(Note.class),

@@ -15,7 +15,6 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
 import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.internal.crd.CrdRegistrar;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -57,7 +56,9 @@ interface PromotionCases {
 
         Crd promoted = Crd.hub(notes.v2())
                 .revision(3)
-                .spoke(CrdVersion.of(notes.v1()).scale(".spec.size", ".status.observedGeneration", ""));
+                .spoke(CrdVersion.of(notes.v1())
+                        .scale(".spec.size", ".status.observedGeneration", "")
+                        .rule("self.metadata.name != 'x'", "reserved"));
         site().upgrade(site().converting(configure.apply(promoted)).controller(Notes.controller(notes.v2())));
         site().awaitReconciledIn("v2", "full");
 
@@ -117,7 +118,7 @@ interface PromotionCases {
             throw new IllegalArgumentException("keep v1");
         };
 
-        assertThatThrownBy(() -> site().register(new CrdInternals(promoted).withUse(false, Optional.of(toHub))))
+        assertThatThrownBy(() -> site().register(new CrdInternals(promoted).withUse(Optional.of(toHub))))
                 .hasMessageContaining("keep v1");
 
         assertThat(converted)
@@ -215,21 +216,19 @@ interface PromotionCases {
     }
 
     @Test
-    default void aHubMayLackAFieldOfAComputedStatusButNotOfAPlainOne() throws InterruptedException {
+    default void aHubMayLackAFieldOfTheStatusOnlyIfItIsDropped() throws InterruptedException {
         var hub = site().notes.kind("v2", Notes.OldSpec.class);
-        Operator withoutController = site().operator(storePhaseThatTheHubLacks());
+        Crd lacking = storePhaseThatTheHubLacks();
+        Operator withoutController = site().operator(lacking);
         Operator next = withoutController.controller(Notes.controller(hub));
 
         for (Operator refused : List.of(
-                withoutController, next.options(ControllerOptions.of(hub).plainStatus()))) {
+                withoutController, next, next.options(ControllerOptions.of(hub).plainStatus()))) {
             RunningOperator waiting = site().launch(refused, api -> api);
-            site().await(() -> assertThat(waiting.problems().toString()).contains("v1 .status.phase: lost"));
+            site().await(() -> assertThat(waiting.problems().toString())
+                    .contains("v1 .status.phase: lost", ".dropping(\".status.phase\")"));
         }
-        try (var warnings =
-                new Warnings(CrdRegistrar.class.getName(), site().notes.group())) {
-            site().upgrade(next);
-            assertThat(warnings.text()).contains("v1 .status.phase: lost");
-        }
+        site().upgrade(site().operator(lacking.dropping(".status.phase")).controller(Notes.controller(hub)));
 
         site().awaitReconciledIn("v2", "full");
         site().awaitMigration();

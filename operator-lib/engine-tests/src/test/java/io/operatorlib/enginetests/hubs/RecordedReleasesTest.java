@@ -138,7 +138,7 @@ class RecordedReleasesTest {
         String before = Files.readString(file());
 
         assertFails(NOTES.promoted(), LOST);
-        verify(NOTES.added());
+        verify(converted(NOTES.added()));
 
         assertThat(file()).hasContent(before);
         assertThat(manifest(2)).exists();

@@ -257,7 +257,8 @@ interface StatusCases {
         shop().create(KindRef.of(budgets), "{'metadata':{'name':'a'},'spec':{}}");
         shop().await(
                         "there is a status",
-                        () -> shop().get(KindRef.of(budgets), "a").has("status"));
+                        () -> Json.object(shop().get(KindRef.of(budgets), "a"), "status")
+                                .has("conditions"));
 
         JsonObject budget = shop().get(KindRef.of(budgets), "a");
         assertThat(Json.text(Workshop.condition(budget, "Checked"), "status")).isEqualTo("True");

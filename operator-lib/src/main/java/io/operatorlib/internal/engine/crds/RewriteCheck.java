@@ -3,7 +3,6 @@ package io.operatorlib.internal.engine.crds;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
@@ -62,8 +61,7 @@ public final class RewriteCheck {
         this.client = client;
         this.kind = KindRef.of(crd.kind());
         this.live = new CrdManifest(installed);
-        var declared = DroppedFields.in(own.json(), installed);
-        this.dropped = new CrdInternals(crd).hasComputedStatus() ? declared.and(DroppedFields.STATUS) : declared;
+        this.dropped = DroppedFields.in(own.json(), installed);
         this.hubIsComplete = findMissing(own.schema(live.storage())).isEmpty();
         this.doubtful = live.stored().stream()
                 .filter(version -> !version.equals(live.storage()))

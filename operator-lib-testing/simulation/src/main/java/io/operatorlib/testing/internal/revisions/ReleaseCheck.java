@@ -11,13 +11,10 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.internal.schema.AcceptedNarrowing;
 import io.operatorlib.internal.schema.CrdManifest;
-import io.operatorlib.internal.schema.DroppedFields;
-import io.operatorlib.internal.schema.LostFields;
+import io.operatorlib.internal.schema.ServedSpokes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
@@ -56,7 +53,9 @@ public final class ReleaseCheck {
             }
         }
         new ReleaseWarnings(crd, today, recorded).log();
-        return problem.isPresent() || last.equals(now) ? problem : checkServedVersions(last);
+        var spokes = new ServedSpokes(today);
+        return problem.or(() -> spokes.findLostFields(/* unnamed= */ !last.equals(now)))
+                .or(spokes::findMissingRules);
     }
 
     private Optional<String> checkOrder(Revision last) {
@@ -147,31 +146,5 @@ public final class ReleaseCheck {
         JsonObject manifest = today.json().deepCopy();
         Json.object(manifest, "spec").add("versions", versions);
         return new CrdManifest(manifest);
-    }
-
-    /** The start only warns of this loss, because installed operators serve such versions. */
-    private Optional<String> checkServedVersions(Revision last) throws IOException {
-        Set<String> fields = findUnshared(today);
-        fields.removeAll(findUnshared(files.readManifest(last).orElseGet(() -> outline(last))));
-        return fields.isEmpty()
-                ? Optional.empty()
-                : Optional.of("serves versions with different fields and has no conversion, so a client's write loses "
-                        + String.join(", ", fields)
-                        + ": add a conversion, or name the fields that may be lost in Crd.dropping");
-    }
-
-    /** The fields of the spec that only the hub or only a served spoke has, if nothing converts them. */
-    private Set<String> findUnshared(CrdManifest manifest) {
-        var fields = new TreeSet<String>();
-        var dropped = DroppedFields.in(today.json());
-        JsonObject hub = manifest.schema(manifest.storage());
-        for (String version : manifest.versions()) {
-            if (manifest.convertsByPruning() && manifest.serves(version)) {
-                fields.addAll(new LostFields(hub, dropped).findMissingIn(manifest.schema(version)));
-                fields.addAll(new LostFields(manifest.schema(version), dropped).findMissingIn(hub));
-            }
-        }
-        fields.removeIf(path -> !path.startsWith(".spec"));
-        return fields;
     }
 }

@@ -26,9 +26,7 @@ record ReleaseWarnings(Crd crd, CrdManifest today, List<Revision> recorded) {
             "scale",
             "subresources/scale",
             "selectable fields",
-            "selectableFields",
-            "rules",
-            "schema/openAPIV3Schema/x-kubernetes-validations");
+            "selectableFields");
 
     void log() {
         today.served().stream().min(VersionOrder.PREFERRED_FIRST).ifPresent(this::warnOfPreferred);
@@ -59,7 +57,7 @@ record ReleaseWarnings(Crd crd, CrdManifest today, List<Revision> recorded) {
     }
 
     private void warnOfUnconverted(String version) {
-        List<String> lostLater = today.isUnpublished(version) ? findLost(today.storage(), version, ".spec") : List.of();
+        List<String> lostLater = today.isUnpublished(version) ? findLostSpecFields(version) : List.of();
         if (!lostLater.isEmpty()) {
             LOG.warn(
                     "a new version has no conversion, so users could not roll back to this release from its promotion:"
@@ -68,19 +66,12 @@ record ReleaseWarnings(Crd crd, CrdManifest today, List<Revision> recorded) {
                     version,
                     lostLater);
         }
-        List<String> lostNow = findLost(version, today.storage(), ".status");
-        if (!lostNow.isEmpty() && recorded.stream().map(Revision::hub).anyMatch(version::equals)) {
-            LOG.warn(
-                    "the hub lacks fields of the stored status: name them in Crd.dropping if that is intended crd={} fields={}",
-                    crd.name(),
-                    lostNow);
-        }
     }
 
-    private List<String> findLost(String from, String to, String within) {
-        return new LostFields(today.schema(from), DroppedFields.in(today.json()))
-                .findMissingIn(today.schema(to)).stream()
-                        .filter(path -> path.startsWith(within))
+    private List<String> findLostSpecFields(String version) {
+        return new LostFields(today.schema(today.storage()), DroppedFields.in(today.json()))
+                .findMissingIn(today.schema(version)).stream()
+                        .filter(path -> path.startsWith(".spec"))
                         .toList();
     }
 

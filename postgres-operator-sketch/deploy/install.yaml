@@ -3,6 +3,10 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: postgres-operator
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    helm.sh/resource-policy: keep
 ---
 apiVersion: v1
 kind: ServiceAccount

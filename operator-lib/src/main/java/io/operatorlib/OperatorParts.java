@@ -260,6 +260,7 @@ abstract class OperatorParts {
     RunningOperator serve(OperatorEnvironment environment) {
         DeclarationChecks.requireClusterName(controllers(), environment);
         requireWebhookServer();
+        requireConversions();
         EngineSettings settings = engineSettingsInPod(); // throws before anything has started
         LeaderElection here = electionInPod();
         ShardSettings shard = settings.shard();
@@ -357,20 +358,10 @@ abstract class OperatorParts {
         }
     }
 
-    /** Refuses a CRD with a spoke or a subresource through which a client would lose values, or escape the validation. */
+    /** Refuses a CRD with a spoke or a subresource through which a client would escape the validation. */
     private void refuseBypasses(Crd crd) {
         CrdManifest manifest = new CrdInternals(crd).manifest();
-        if (crd.versions().size() > 1) {
-            var spokes = new ServedSpokes(new CrdInternals(declared(placedServer(), crd)).manifest());
-            // under another policy, the installed CRD may have a conversion, and the controllers hold what a write
-            // would prune
-            spokes.findLostFields(/* unnamed= */ false)
-                    .filter(any -> policy() == CrdPolicy.APPLY)
-                    .or(spokes::findMissingRules)
-                    .ifPresent(problem -> {
-                        throw new IllegalStateException("the CRD " + crd.name() + " " + problem);
-                    });
-        }
+        refuse(crd, new ServedSpokes(manifest).findMissingRules());
         boolean scales = manifest.served().stream()
                 .anyMatch(version -> Json.at(manifest.entry(version), "subresources", "scale") != null);
         for (AdmissionWebhook<?> webhook : admission()) {
@@ -385,6 +376,24 @@ abstract class OperatorParts {
                                 + " without asking its admission webhook. Put what it demands of the scaled field into the schema, for example as"
                                 + " @Minimum(1) or @Rule(\"self >= oldSelf\"), and then add .exceptScale() to the webhook. Or remove .scale(...) from the CRD");
             }
+        }
+    }
+
+    /**
+     * Only for an operator that is served, because a test may start the controllers without the webhook server. Under another policy, the
+     * installed CRD may have a conversion, and the controllers hold each resource that a write would prune.
+     */
+    private void requireConversions() {
+        for (Crd crd : declaredCrds()) {
+            if (policy() == CrdPolicy.APPLY && crd.versions().size() > 1) {
+                refuse(crd, new ServedSpokes(new CrdInternals(crd).manifest()).findLostFields(/* unnamed= */ false));
+            }
+        }
+    }
+
+    private static void refuse(Crd crd, Optional<String> problem) {
+        if (problem.isPresent()) {
+            throw new IllegalStateException("the CRD " + crd.name() + " " + problem.get());
         }
     }
 

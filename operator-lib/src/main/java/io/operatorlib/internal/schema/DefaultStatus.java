@@ -37,6 +37,11 @@ public final class DefaultStatus {
         return is(Json.at(crd.schema(crd.storage()), "properties", "status", "default"));
     }
 
+    /** Tells whether a resource has a status that somebody has written. */
+    public static boolean isReplacedIn(JsonObject resource) {
+        return resource.has("status") && !is(resource.get("status"));
+    }
+
     static boolean is(@Nullable JsonElement value) {
         return Json.equal(VALUE, value);
     }

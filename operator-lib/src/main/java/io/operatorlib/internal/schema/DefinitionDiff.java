@@ -138,7 +138,8 @@ public final class DefinitionDiff {
         boolean converted = !strategy(desired.conversion()).equals("None");
         JsonObject schema = DefaultStatus.removeFrom(desired.schema(name).deepCopy());
         boolean alike = desired.versions().stream()
-                .allMatch(other -> Json.equal(DefaultStatus.removeFrom(desired.schema(other).deepCopy()), schema));
+                .allMatch(other -> Json.equal(
+                        DefaultStatus.removeFrom(desired.schema(other).deepCopy()), schema));
         add(
                 converted || alike || !desired.serves(name) ? Impact.SAFE : Impact.RISKY,
                 name,

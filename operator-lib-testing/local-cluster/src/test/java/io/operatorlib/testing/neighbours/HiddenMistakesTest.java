@@ -15,6 +15,7 @@ import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -112,10 +113,8 @@ class HiddenMistakesTest {
                         .given(Apps.MANIFEST)
                         .eventually(
                                 "the app has a status",
-                                broker -> broker.cluster
-                                        .get(Apps.WEB)
-                                        .orElseThrow()
-                                        .has("status"))
+                                broker -> DefaultStatus.isReplacedIn(
+                                        broker.cluster.get(Apps.WEB).orElseThrow()))
                         .eventually("the account is right", expected));
     }
 

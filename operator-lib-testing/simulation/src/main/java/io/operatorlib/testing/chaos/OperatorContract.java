@@ -4,6 +4,7 @@ import static io.operatorlib.testing.internal.ClusterDiagnosis.collection;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.internal.yaml.YamlReader;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -161,7 +162,7 @@ public abstract class OperatorContract<W> {
                         "the spec of an earlier release changed when it was stored: " + manifest + "\n"
                                 + read.get().get("spec"));
                 require(
-                        read.get().has("status"),
+                        DefaultStatus.isReplacedIn(read.get()),
                         "the operator wrote no status of an object of an earlier release: " + manifest);
             }
         });

@@ -52,6 +52,15 @@ class BypassesTest {
         }
     }
 
+    private static void serve(Operator operator) {
+        try (var sim = Sim.seeded(1)) {
+            var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+            cluster.operator(ports -> operator.withoutHttpServer().serve(ports.environment()));
+            sim.pass(MINUTE);
+            cluster.create(APP, "a", new Spec(5));
+        }
+    }
+
     @Test
     void aValidatedKindIsScaledOnlyIfItsAuthorHasLeftThatToTheSchema() {
         var operator = operate(SCALED).webhookServer(ConversionServer.behindService("apps"));
@@ -75,9 +84,9 @@ class BypassesTest {
     void aServedSpokeWithOtherFieldsNeedsAConversion() {
         Crd crd = Crd.hub(APP).spoke(CrdVersion.of(Kind.of("example.com", "v2", "App", Renamed.class, Status.class)));
 
-        assertThatThrownBy(() -> start(operate(crd)))
+        assertThatThrownBy(() -> serve(operate(crd)))
                 .hasStackTraceContaining(".dropping(\".spec.partitions\", \".spec.shards\")");
-        start(operate(crd.dropping(".spec.partitions", ".spec.shards")));
+        serve(operate(crd.dropping(".spec.partitions", ".spec.shards")));
     }
 
     @Test

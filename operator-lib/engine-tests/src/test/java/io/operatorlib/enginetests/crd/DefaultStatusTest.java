@@ -46,7 +46,8 @@ class DefaultStatusTest {
     }
 
     private static long readGeneration(SimCluster cluster) {
-        JsonObject app = cluster.get("/apis/example.com/v1/namespaces/default/apps/a").orElseThrow();
+        JsonObject app =
+                cluster.get("/apis/example.com/v1/namespaces/default/apps/a").orElseThrow();
         return Json.number(-1, app, "status", "observedGeneration");
     }
 

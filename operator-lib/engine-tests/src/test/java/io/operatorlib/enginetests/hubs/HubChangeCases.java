@@ -141,7 +141,7 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
                 .hasMessageContaining("Crd.dropping");
         assertThat(installed().storage()).isEqualTo("v1");
 
-        upgrade(operator(notes.promoted().dropping(".spec.message", ".spec.text")));
+        upgrade(operator(notes.promoted().dropping(".spec.message")));
         awaitMigration();
     }
 

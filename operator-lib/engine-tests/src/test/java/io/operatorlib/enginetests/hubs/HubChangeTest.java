@@ -293,7 +293,7 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
         awaitReconciledIn("v2", "plain");
         assertThat(read(notes.v1(), "full", "spec", "message")).isEqualTo("hello");
 
-        install(notes.promoted().dropping(".spec.message", ".spec.text"));
+        install(notes.promoted().dropping(".spec.message"));
         awaitReconciledIn("v2", "full");
     }
 
@@ -351,7 +351,7 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
     @Test
     void thePrintedCrdOfTheSameReleaseHoldsNothingAfterAPromotion() throws InterruptedException {
         storeInV1();
-        Crd crd = notes.promoted().dropping(".spec.message", ".spec.text");
+        Crd crd = notes.promoted().dropping(".spec.message");
         upgrade(operator(crd));
         upgrade(operator(crd).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())));
 

@@ -5,6 +5,7 @@ import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.FaultKind;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.state.Snapshot;
 import java.io.IOException;
@@ -126,6 +127,7 @@ final class Achievement {
         return now.objects().stream().filter(StepObjects::isCustom).anyMatch(object -> {
             JsonObject status = Json.object(object, "status");
             return !status.isEmpty()
+                    && DefaultStatus.isReplacedIn(object)
                     && !status.equals(before.get(Json.uid(object)))
                     && !ERROR_IN_STATUS.matcher(status.toString()).find();
         });
@@ -161,7 +163,7 @@ final class Achievement {
         return !changed.isEmpty()
                 && changed.stream()
                         .allMatch(object -> StepObjects.isCustom(object)
-                                && !object.has("status")
+                                && !DefaultStatus.isReplacedIn(object)
                                 && Json.object(object, "metadata", "annotations")
                                         .isEmpty()
                                 && !Json.list(object, "metadata", "finalizers").isEmpty()

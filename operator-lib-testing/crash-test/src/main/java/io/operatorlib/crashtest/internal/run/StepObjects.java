@@ -5,6 +5,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.crashtest.internal.scenario.Manifest;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.testing.internal.state.Glob;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.state.Snapshot;
@@ -71,7 +72,7 @@ public final class StepObjects {
     public List<JsonObject> resources() {
         return all().stream()
                 .filter(object -> isCustom(object) && isNew(object) && !isChild(object) && !Json.deleting(object))
-                .filter(object -> !object.has("status")
+                .filter(object -> !DefaultStatus.isReplacedIn(object)
                         || activity.writes().stream()
                                 .anyMatch(write -> write.name()
                                                 .equals(Json.key(object).name())

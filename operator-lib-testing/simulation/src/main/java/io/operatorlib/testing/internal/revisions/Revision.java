@@ -25,7 +25,8 @@ import java.util.UUID;
 record Revision(String crd, long number, List<String> versions, String checksum) {
     /** The revision of a CRD, in the form in which it is recorded, if it is. */
     static Revision of(Crd crd, List<Revision> recorded) {
-        List<Revision> forms = formsOf(YamlReader.STRICT.documents(crd.yaml()).get(0).getAsJsonObject());
+        List<Revision> forms =
+                formsOf(YamlReader.STRICT.documents(crd.yaml()).get(0).getAsJsonObject());
         return forms.stream().filter(recorded::contains).findFirst().orElse(forms.get(0));
     }
 

@@ -12,6 +12,7 @@ import io.operatorlib.Resource;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.internal.schema.DefaultStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ class GaugesTest {
             world.sim.eventually(
                     World.SOON,
                     "it has its status",
-                    () -> world.greeting("one").orElseThrow().has("status"));
+                    () -> DefaultStatus.isReplacedIn(world.greeting("one").orElseThrow()));
             assertThat(length("one")).isEqualTo(-1);
         }
     }

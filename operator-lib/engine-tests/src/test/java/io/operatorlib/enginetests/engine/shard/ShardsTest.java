@@ -20,6 +20,7 @@ import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.schema.DefaultStatus;
 import io.operatorlib.leader.FencingPolicy;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.testing.ApiFault;
@@ -366,7 +367,8 @@ class ShardsTest {
         world.settle("hello");
         assertThat(Json.number(0, world.greeting("hello").orElseThrow(), "status", "pages"))
                 .isEqualTo(2);
-        assertThat(world.greeting("far").orElseThrow().has("status")).isFalse();
+        assertThat(DefaultStatus.isReplacedIn(world.greeting("far").orElseThrow()))
+                .isFalse();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.enginetests.engine.World;
 import io.operatorlib.enginetests.engine.World.GreetingSpec;
 import io.operatorlib.enginetests.engine.World.GreetingStatus;
+import io.operatorlib.internal.schema.DefaultStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ class WatchesTest {
 
     private static int counted(World world, String name) {
         return world.greeting(name)
+                .filter(DefaultStatus::isReplacedIn)
                 .map(greeting -> greeting.getAsJsonObject("status"))
                 .map(status -> status == null ? -1 : status.get("pages").getAsInt())
                 .orElse(-1);

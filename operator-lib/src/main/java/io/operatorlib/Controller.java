@@ -357,6 +357,9 @@ public final class Controller<S, T> {
      * <p>The library stores the finalizer before it carries out the first plan for a resource. For a deleted resource it calls this
      * function instead of the reconciler, and removes the finalizer when all steps of the function's plan are done. A plan without
      * steps is done at once; to say "not yet", use {@link Plan#waitUntil}. Several cleanups run one after the other.
+     *
+     * <p>The claims and Secrets that the controller {@linkplain #owns(Class) owns} stay until the cleanup has ended, even if the resource is deleted in
+     * the foreground. Kubernetes then deletes other children, such as a Deployment, without waiting for the cleanup.
      */
     public Controller<S, T> cleanup(String finalizer, Reconciler<S, T> function) {
         return cleanup(finalizer, resource -> true, function);

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a database and its user on a PostgreSQL server outside Kubernetes, and can back the database up before it is dropped.
  *
  * <p>Before the last backup, the cleanup applies the database once more, to make sure that it accepts connections. The Secret with the
- * password is retained, so that a deletion in the foreground leaves it for the backup. The cleanup deletes it in its last step.
+ * password is retained, because a user can choose to keep the database. The cleanup deletes it in its last step.
  *
  * <h2>If an administrator has renamed the database</h2>
  *

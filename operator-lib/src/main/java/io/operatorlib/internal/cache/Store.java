@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -359,12 +360,13 @@ public final class Store {
     private static List<String> indexKeys(StoredObject object) {
         return object.formerOwners().isEmpty()
                 ? object.owners()
-                : object.formerOwners().stream()
-                        .map(record -> indexKey(record.resource()))
+                : Stream.concat(
+                                object.owners().stream(),
+                                object.formerOwners().stream().map(record -> indexKey(record.resource())))
                         .toList();
     }
 
-    /** No UID has a slash. */
+    /** Neither a UID nor a hold begins with a slash. */
     private static String indexKey(ResourceKey owner) {
         return "/" + owner;
     }

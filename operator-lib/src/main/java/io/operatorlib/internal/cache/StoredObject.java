@@ -3,6 +3,7 @@ package io.operatorlib.internal.cache;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.formats.ChildRecord;
+import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
@@ -50,10 +51,15 @@ public final class StoredObject {
         this.key = Json.key(json);
         this.uid = Json.uid(json);
         this.resourceVersion = Json.resourceVersion(json);
-        this.owners = Json.objects(json, "metadata", "ownerReferences").stream()
+        List<String> others = Json.objects(json, "metadata", "ownerReferences").stream()
                 .map(owner -> Json.text(owner, "uid"))
+                .filter(owner -> uid.isEmpty() || !owner.equals(uid))
                 .toList();
-        this.formerOwners = owners.isEmpty()
+        this.owners = CleanupHold.of(json)
+                .map(hold ->
+                        Stream.concat(others.stream(), Stream.of(hold.format())).toList())
+                .orElse(others);
+        this.formerOwners = others.isEmpty()
                 ? List.copyOf(
                         ChildRecord.of(json).stream().filter(ChildRecord::owned).toList())
                 : List.of();
@@ -168,7 +174,7 @@ public final class StoredObject {
         return resourceVersion;
     }
 
-    /** The UIDs of the owners. */
+    /** The UIDs of the owners. In place of the object's own UID stands its {@linkplain CleanupHold#format hold}. */
     public List<String> owners() {
         return owners;
     }

@@ -12,6 +12,7 @@ import io.operatorlib.internal.engine.monitor.TriggerReasons;
 import io.operatorlib.internal.engine.observe.RelatedObjects;
 import io.operatorlib.internal.engine.places.FreshKeys;
 import io.operatorlib.internal.formats.ChildRecord;
+import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
 import io.operatorlib.internal.pods.WorkloadSummary;
@@ -226,10 +227,10 @@ final class EventMapper<S, T> {
         }
         var owners = new TreeSet<String>();
         if (change.before() != null) {
-            owners.addAll(change.before().owners());
+            change.before().owners().forEach(owner -> owners.add(CleanupHold.readUid(owner)));
         }
         if (change.after() != null) {
-            owners.addAll(change.after().owners());
+            change.after().owners().forEach(owner -> owners.add(CleanupHold.readUid(owner)));
         }
         for (String uid : owners) {
             ResourceKey key;

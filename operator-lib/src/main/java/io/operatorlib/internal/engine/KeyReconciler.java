@@ -24,6 +24,7 @@ import io.operatorlib.internal.engine.crds.migration.PreservedValues;
 import io.operatorlib.internal.engine.credentials.HeldSecrets;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.VerifiedApplies;
+import io.operatorlib.internal.engine.observe.ForegroundDeletions;
 import io.operatorlib.internal.engine.observe.Gaps;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.observe.UndecodableException;
@@ -127,7 +128,8 @@ final class KeyReconciler<S, T> {
         this.preserved = new PreservedValues(writer, context.installed);
         this.verified = new VerifiedApplies(controller, context.caches, writer, shortcuts);
         var form = new StatusForm(kind, context.settings.has(kind, KindOptions.Flag.PLAIN_STATUS));
-        this.executor = createExecutor(controller, form, context, writer, verified, state.poller);
+        this.executor =
+                createExecutor(controller, form, context, writer, verified, state.observer.foreground(), state.poller);
         this.status = new StatusWriter<>(
                 controller,
                 form,
@@ -145,6 +147,7 @@ final class KeyReconciler<S, T> {
             EngineContext context,
             Writer writer,
             VerifiedApplies verified,
+            ForegroundDeletions foreground,
             ActionListener listener) {
 
         var memory = new Memory(controller.kind(), form, writer);
@@ -152,6 +155,7 @@ final class KeyReconciler<S, T> {
         return new PlanExecutor<>(
                 controller,
                 new StepRunner<>(controller, context.codec, objects, verified, context.scheduler),
+                foreground,
                 listener,
                 context.scheduler,
                 context.applyThreads,

@@ -4,21 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.Resources;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
+import io.operatorlib.testing.cluster.SimulatedStorage;
 import io.operatorlib.testing.internal.Invariants;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +57,31 @@ class StatementsPassChecksTest {
                 .filter(statement -> statement.name().matches(System.getProperty("operatorlib.statements", ".*")))
                 .map(statement -> DynamicContainer.dynamicContainer(
                         statement.name(), Stream.of(statement).flatMap(one -> Checks.tests(one.scenario()))));
+    }
+
+    @Slow
+    @TestFactory
+    Stream<? extends DynamicNode> childrenThatAreHeldForACleanupPassAllChecks() {
+        var operator = Operator.named("apps")
+                .crd(Crd.hub(Workshop.APP))
+                .controller(Controller.of(Workshop.APP)
+                        .owns(V1Secret.class)
+                        .owns(V1PersistentVolumeClaim.class)
+                        .cleanup("example.com/backup", seen -> Plan.withoutStatus())
+                        .reconcile(seen -> Plan.of(Status.of(""))
+                                .generate(RecoveryCases.credentials(seen, "login"))
+                                .apply(Resources.persistentVolumeClaim(seen.childMeta("data"), "1Gi", null))));
+        Function<Sim, SimCluster> start = sim -> {
+            var cluster = SimCluster.running(sim, ports -> operator);
+            SimulatedStorage.addTo(cluster);
+            return cluster;
+        };
+        return Checks.tests(ChaosScenario.ofFixture("held", start::apply, cluster -> cluster)
+                .given(Workshop.APP, "a", new Spec(""))
+                .eventually(
+                        "the claim exists",
+                        cluster -> cluster.get(V1PersistentVolumeClaim.class, "a-data")
+                                .isPresent()));
     }
 
     private static Plan<Status> copyPassword(Observed<Spec, Status> seen) {

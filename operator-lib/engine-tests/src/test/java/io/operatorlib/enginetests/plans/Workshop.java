@@ -29,6 +29,7 @@ import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.time.Duration;
@@ -102,6 +103,14 @@ public final class Workshop implements AutoCloseable {
         var sim = Sim.seeded(1);
         sim.allowRepeatedEffects();
         return new Workshop(sim, ApiServer.create(sim.scheduler()).as(Caller.ADMIN), sim.scheduler(), "shop");
+    }
+
+    static Workshop simulatedWithGarbageCollector() {
+        var sim = Sim.seeded(1);
+        sim.allowRepeatedEffects();
+        var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
+        cluster.collectGarbage();
+        return new Workshop(sim, cluster.server().as(Caller.ADMIN), sim.scheduler(), "shop");
     }
 
     static Workshop on(KubeApi api, String namespace) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.enginetests.stored.ArchiveOperator.Account;
+import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -48,7 +49,7 @@ class StoredArchivesTest {
     }
 
     @Test
-    void noChildChangesAndNoActionIsRepeatedAlsoForASpecThatTheCrdNowRefuses() {
+    void claimsAreOnlyHeldAndNoActionIsRepeatedAlsoForASpecThatTheCrdNowRefuses() {
         // a new generation shows that the conditions are those of today's library
         for (String name : List.of("ready", "invalid", "importing")) {
             endHold(name);
@@ -59,7 +60,14 @@ class StoredArchivesTest {
         assertThat(readReconciledReason("invalid")).isEqualTo("Reconciled");
         assertThat(readReconciledReason("importing")).isEqualTo("Waiting");
         assertThat(listChanges("jobs|secrets|deployments|persistentvolumeclaims|customresourcedefinitions"))
-                .isEmpty();
+                .containsExactlyInAnyOrder(
+                        "patch importing-data 200", "patch invalid-data 200", "patch ready-data 200");
+        for (String name : List.of("ready", "invalid", "importing")) {
+            assertThat(cluster.get(CORE + "persistentvolumeclaims/" + name + "-data")
+                            .flatMap(CleanupHold::of))
+                    .as("the only write of a claim holds it for the cleanup")
+                    .isPresent();
+        }
         assertThat(actions).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static io.operatorlib.enginetests.stored.LedgerOperator.LEDGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.enginetests.stored.LedgerOperator.Spec;
+import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
@@ -57,7 +58,7 @@ class StoredLedgersTest {
         assertThat(readReconciledReason("rotated")).isEqualTo("Reconciled");
         assertThat(readReconciledReason("discarded")).isEqualTo("Reconciled");
         assertThat(readReconciledReason("kept")).isEqualTo("SecretLost");
-        assertThat(listChangesOfChildren()).isEmpty();
+        assertThatSecretsWereOnlyHeld();
         assertThat(actions).isEmpty();
     }
 
@@ -77,8 +78,18 @@ class StoredLedgersTest {
         sim.pass(SETTLING);
 
         assertThat(cluster.get(LEDGERS + "closing")).isEmpty();
-        assertThat(listChangesOfChildren()).isEmpty();
+        assertThatSecretsWereOnlyHeld();
         assertThat(actions).isEmpty();
+    }
+
+    /** A hold is a write of its own, so a held Secret that was written once has its former values. */
+    private void assertThatSecretsWereOnlyHeld() {
+        assertThat(listChangesOfChildren())
+                .extracting(LoggedRequest::name)
+                .containsExactlyInAnyOrder("begun-token", "discarded-token", "rotated-token")
+                .allSatisfy(name -> assertThat(cluster.get("/api/v1/namespaces/ledgers/secrets/" + name)
+                                .flatMap(CleanupHold::of))
+                        .isPresent());
     }
 
     private List<LoggedRequest> listChangesOfChildren() {

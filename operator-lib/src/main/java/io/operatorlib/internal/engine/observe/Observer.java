@@ -57,6 +57,7 @@ public final class Observer<S, T> {
     private final Scheduler scheduler;
 
     private final UnownedSecrets secrets;
+    private final ForegroundDeletions foreground;
     private final IncompleteReads incompleteReads;
     private final List<RelatedObjects<S, T, ?, ?>> watched = new ArrayList<>();
     private final Map<Class<?>, ReadObjects> reads = new LinkedHashMap<>();
@@ -79,6 +80,7 @@ public final class Observer<S, T> {
         this.client = client;
         this.scheduler = scheduler;
 
+        this.foreground = new ForegroundDeletions(controller);
         this.secrets = new UnownedSecrets(controller, caches, client);
         controller.watches().forEach(each -> watched.add(watching(each)));
     }
@@ -292,6 +294,7 @@ public final class Observer<S, T> {
 
     /** Updates the indexes for a changed resource: see {@link RelatedObjects#resourceChanged}. */
     public boolean resourceChanged(Change change, boolean observes) {
+        foreground.resourceChanged(change);
         boolean others = false;
         for (RelatedObjects<S, T, ?, ?> objects : watched) {
             others |= objects.resourceChanged(change, observes);
@@ -352,6 +355,7 @@ public final class Observer<S, T> {
                 .flatMap(child -> cache.withContent(child).stream())
                 .filter(child -> child.owners().contains(owner.uid()))
                 .toList();
+        stored = foreground.addTo(stored, cache, owner);
         if (UnownedSecrets.isSecret(cache.selector().kind())) {
             stored = secrets.addTo(stored, cache, builder.build());
             stored.forEach(secret -> values.add(cache.selector(), secret));
@@ -406,6 +410,10 @@ public final class Observer<S, T> {
                         kind -> builder.watched(kind, Observer.<C>same(concerning)),
                         () -> builder.watched(selection.seenAs(), concerning));
         noteServed(builder, selection, stored);
+    }
+
+    public ForegroundDeletions foreground() {
+        return foreground;
     }
 
     public UnownedSecrets secrets() {

@@ -41,30 +41,29 @@ final class Finalizers<S, T> {
                 .findFirst();
     }
 
-    /** Gives a live resource the finalizers of the cleanups that it needs, and tells whether that took a write. */
-    boolean store(ReconcileAttempt attempt, Snapshot<S, T> from) {
-        if (from.meta().deleting()) {
-            return false;
-        }
+    /** The finalizers that a resource needs during its plan: those of others, and for a live resource those of the cleanups that apply to it. */
+    Set<String> choose(Snapshot<S, T> from) {
         var all = new LinkedHashSet<>(from.meta().finalizers());
-        boolean changes = false;
+        if (from.meta().deleting()) {
+            return all;
+        }
         for (DeclaredCleanup<S, T> cleanup : cleanups) {
             if (cleanup.needed().test(from.seen())) {
-                changes |= all.add(cleanup.finalizer());
+                all.add(cleanup.finalizer());
             } else {
-                changes |= all.remove(cleanup.finalizer());
+                all.remove(cleanup.finalizer());
             }
         }
-        if (changes) {
-            write(attempt, from.meta(), all);
-        }
-        return changes;
+        return all;
     }
 
-    void remove(ReconcileAttempt attempt, Meta resource, String finalizer) {
-        var kept = new LinkedHashSet<>(resource.finalizers());
-        kept.remove(finalizer);
-        write(attempt, resource, kept);
+    /** Gives a resource these finalizers, and tells whether that took a write. */
+    boolean store(ReconcileAttempt attempt, Meta resource, Set<String> finalizers) {
+        boolean changes = !finalizers.equals(Set.copyOf(resource.finalizers()));
+        if (changes) {
+            write(attempt, resource, finalizers);
+        }
+        return changes;
     }
 
     /** The end of the message of a cleanup that waits; empty for a live resource. */

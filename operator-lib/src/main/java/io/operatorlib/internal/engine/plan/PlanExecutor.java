@@ -14,6 +14,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
+import io.operatorlib.internal.engine.observe.ForegroundDeletions;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.engine.records.InheritedValues;
@@ -35,7 +36,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Carries out the plans of one controller.
  *
- * <p><b>Flow.</b> Check the plan → store the finalizers → {@linkplain TreeWalk run the tree} → repair the
+ * <p><b>Flow.</b> Check the plan → store the finalizers → {@linkplain TreeWalk run the tree} → {@linkplain HeldChildren hold children} → repair the
  * remembered values → remove the finalizer of a finished cleanup.
  *
  * <p><b>Guarantees.</b> A finalizer is stored before the first effect that it must undo, and is removed after the last one.
@@ -45,6 +46,7 @@ public final class PlanExecutor<S, T> {
     public static final StepName MEMORY = StepName.of("Remembered values");
 
     private static final StepName FINALIZERS = StepName.of("Finalizers");
+    private static final StepName HOLDS = StepName.of("Hold claims and Secrets for the cleanup");
 
     /** How late a stopped plan notices the end of a Job or a namespace that its controller does not watch. */
     private static final Duration POLL = Duration.ofSeconds(15);
@@ -52,6 +54,7 @@ public final class PlanExecutor<S, T> {
     private final Reconciler<S, T> reconciler;
     private final Reconciler<S, T> skippedCleanup = seen -> Plan.withoutStatus();
     private final PlanRun.Services<S, T> services;
+    private final HeldChildren held;
 
     private final Map<ResourceKey, Unrecorded> unrecorded = new ConcurrentHashMap<>();
 
@@ -76,12 +79,14 @@ public final class PlanExecutor<S, T> {
     public PlanExecutor(
             Declarations<S, T> controller,
             StepRunner<S, T> runner,
+            ForegroundDeletions foreground,
             ActionListener listener,
             Scheduler scheduler,
             ReusedThreads applyThreads,
             ExtraMemory extraMemory) {
         ObjectWriter objects = runner.objects();
         this.reconciler = controller.reconciler();
+        this.held = new HeldChildren(controller, foreground);
 
         this.services = new PlanRun.Services<>(
                 controller,
@@ -165,8 +170,12 @@ public final class PlanExecutor<S, T> {
         services.pruner().announce(run.plan(), run.tree(), resource);
         if (passes(run, StepName.PLAN, () -> ConflictingSteps.check(run))
                 && passes(run, MEMORY, () -> checkRecords(run))
-                && writes(run, FINALIZERS, () -> services.finalizers().store(run.attempt(), run.from()))) {
+                && writes(
+                        run,
+                        FINALIZERS,
+                        () -> storeFinalizers(run, services.finalizers().choose(run.from())))) {
             TreeWalk.runAll(run);
+            writes(run, HOLDS, () -> held.hold(run, services.finalizers().choose(run.from())));
             writes(
                     run,
                     MEMORY,
@@ -175,6 +184,13 @@ public final class PlanExecutor<S, T> {
             TreeWalk.skipAll(run);
         }
         return conclude(run, run.log().failures().isEmpty() && endCleanup(run));
+    }
+
+    /** Nothing would release a child after its resource has gone, so that comes first. */
+    private boolean storeFinalizers(PlanRun<S, T> run, Set<String> finalizers) {
+        boolean changed = held.rememberForeground(run);
+        changed |= held.release(run, finalizers);
+        return services.finalizers().store(run.attempt(), run.from().meta(), finalizers) || changed;
     }
 
     /** Throws {@link StaleObservationException} if the plan was made without something that had to be recorded first. */
@@ -209,11 +225,17 @@ public final class PlanExecutor<S, T> {
             run.log().addStop(new StepLog.Open(FINALIZERS, StepState.WAITING, "the finalizer stays" + until.get()));
             return false;
         }
+        if (held.awaitsGarbageCollector(run)) {
+            String why = "Kubernetes is still deleting the children of the resource";
+            run.log().addStop(new StepLog.Open(FINALIZERS, StepState.WAITING, why));
+            return false;
+        }
         boolean removed = writes(run, FINALIZERS, () -> {
             StepRefusedException.checkObserved(
                     "the finalizer stays", run.from().gaps().namespaces());
-            services.finalizers().remove(run.attempt(), resource, finalizer.get());
-            return true;
+            Set<String> kept = services.finalizers().choose(run.from());
+            kept.remove(finalizer.get());
+            return storeFinalizers(run, kept);
         });
         return removed && resource.finalizers().stream().allMatch(finalizer.get()::equals);
     }

@@ -80,7 +80,7 @@ final class SecretDocument {
     /** Adds the owner references of the template, and corrects the version of those that exist. */
     static void addOwners(JsonObject secret, JsonObject template) {
         var all = new JsonArray();
-        Owners.references(secret).forEach(all::add);
+        Json.objects(secret, "metadata", "ownerReferences").forEach(all::add);
         for (JsonObject wanted : Owners.references(template)) {
             Owners.references(secret).stream()
                     .filter(present -> Json.text(present, "uid").equals(Json.text(wanted, "uid")))
@@ -94,7 +94,7 @@ final class SecretDocument {
 
     static void removeOwner(JsonObject secret, String uid) {
         var others = new JsonArray();
-        Owners.references(secret).stream()
+        Json.objects(secret, "metadata", "ownerReferences").stream()
                 .filter(owner -> !Json.text(owner, "uid").equals(uid))
                 .forEach(others::add);
         setOwners(secret, others);

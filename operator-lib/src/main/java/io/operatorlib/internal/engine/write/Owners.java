@@ -8,6 +8,7 @@ import io.operatorlib.internal.fields.AdoptedFields;
 import io.operatorlib.internal.fields.Adoption;
 import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.formats.ChildRecord;
+import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
@@ -46,8 +47,11 @@ public final class Owners {
                 .anyMatch(owner -> Json.text(owner, "uid").equals(uid));
     }
 
+    /** The owner references of an object, without that of a {@link CleanupHold}. */
     public static List<JsonObject> references(JsonObject object) {
-        return Json.objects(object, "metadata", "ownerReferences");
+        return Json.objects(object, "metadata", "ownerReferences").stream()
+                .filter(owner -> !CleanupHold.isItself(owner, object))
+                .toList();
     }
 
     /** Refuses an owner reference that the garbage collector cannot resolve. */

@@ -268,7 +268,10 @@ public final class GarbageCollector {
         boolean blocks = present.stream().anyMatch(owner -> waits(owner));
         if (kept) {
             if (present.size() < object.owners().size() || blocks) {
-                keepOwners(object, owner -> present.contains(owner) && !waits(owner));
+                // Kubernetes judges the latest version, which may have lost the living owner
+                if (isLatest(object)) {
+                    keepOwners(object, owner -> present.contains(owner) && !waits(owner));
+                }
                 return true;
             }
             return false;
@@ -281,6 +284,12 @@ public final class GarbageCollector {
         client.delete(object.kind(), object.key(), options);
         LOG.debug("collected kind={} key={}", object.kind(), object.key());
         return true;
+    }
+
+    private boolean isLatest(OwnedObject object) {
+        return client.find(object.kind(), object.key())
+                .filter(live -> Json.resourceVersion(live).equals(object.resourceVersion()))
+                .isPresent();
     }
 
     private boolean waits(OwnedObject.Owner owner) {

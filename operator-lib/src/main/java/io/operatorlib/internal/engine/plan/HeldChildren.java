@@ -1,0 +1,239 @@
+package io.operatorlib.internal.engine.plan;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Meta;
+import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.cache.WatchSelector;
+import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.observe.ForegroundDeletions;
+import io.operatorlib.internal.engine.write.Owners;
+import io.operatorlib.internal.engine.write.Writer;
+import io.operatorlib.internal.formats.CleanupHold;
+import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
+import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the claims and Secrets of a resource a {@link CleanupHold} for as long as the resource has the finalizer of a cleanup.
+ *
+ * <p><b>Flow.</b> Each plan of a live resource ends with {@link #hold}. Before the finalizer goes, {@link #release} leaves each child as it would be without
+ * the hold:
+ *
+ * <table>
+ *   <caption>The end of a hold</caption>
+ *   <tr><th>deletion</th><th>owners during the cleanup</th><th>owner afterwards</th></tr>
+ *   <tr><td>background</td><td>the resource, and the child itself</td><td>the resource</td></tr>
+ *   <tr><td>foreground</td><td>the child itself</td><td>the resource</td></tr>
+ *   <tr><td>orphan</td><td>the child itself</td><td>none</td></tr>
+ * </table>
+ *
+ * <p><b>Guarantees.</b> Only the garbage collector deletes. Each write requires the version that was read, because the garbage collector may be removing
+ * references.
+ */
+final class HeldChildren {
+    private static final Set<KindRef> KINDS =
+            Set.of(BuiltInKinds.of(V1PersistentVolumeClaim.class), BuiltInKinds.of(V1Secret.class));
+
+    private final List<WatchSelector> selectors;
+    private final ForegroundDeletions foreground;
+
+    HeldChildren(Declarations<?, ?> controller, ForegroundDeletions foreground) {
+        this.selectors = controller.owned().stream()
+                .map(WatchSelector::of)
+                .filter(selector -> KINDS.contains(selector.kind()))
+                .toList();
+        this.foreground = foreground;
+    }
+
+    /**
+     * Holds the children that only the resource owns, and releases those that it has given up. Tells whether that took a write.
+     *
+     * @param finalizers those that the resource has now
+     */
+    boolean hold(PlanRun<?, ?> run, Collection<String> finalizers) {
+        Meta resource = run.from().meta();
+        Optional<CleanupHold> wanted = foreground.finalizers().stream()
+                .filter(finalizers::contains)
+                .reduce((earlier, later) -> later)
+                .map(finalizer -> new CleanupHold(resource.uid(), finalizer));
+        if (wanted.isEmpty() || resource.deleting()) {
+            return false;
+        }
+        Map<ObjectRef, StoredObject> children = findChildren(run);
+        for (ObjectRef target : run.attempt().written()) {
+            children.remove(target); // the caches may not show this plan's writes yet
+            run.attempt()
+                    .result(target)
+                    .filter(json -> isSelected(target, json))
+                    .ifPresent(json -> children.put(target, StoredObject.of(json)));
+        }
+        boolean changed = false;
+        for (var child : children.entrySet()) {
+            List<String> owners = child.getValue().owners();
+            Optional<String> finalizer = findFinalizer(child.getValue(), resource);
+            boolean owned = owners.contains(resource.uid());
+            if (finalizer.isPresent() && !owned) {
+                changed |= write(run, child.getKey(), child.getValue(), null, /* ownsAgain= */ false);
+            } else if (owned
+                    && finalizer.isEmpty()
+                    && owners.stream()
+                                    .filter(owner -> CleanupHold.readUid(owner).equals(owner))
+                                    .count()
+                            == 1) {
+                changed |= write(run, child.getKey(), child.getValue(), wanted.get(), /* ownsAgain= */ false);
+            }
+        }
+        return changed;
+    }
+
+    private boolean isSelected(ObjectRef target, JsonObject object) {
+        return selectors.stream()
+                .anyMatch(selector -> selector.kind().equals(target.kind()) && selector.matches(object));
+    }
+
+    /**
+     * Ends the holds for other finalizers than these, and tells whether that took a write.
+     *
+     * @param finalizers those that the resource is about to have
+     */
+    boolean release(PlanRun<?, ?> run, Collection<String> finalizers) {
+        Meta resource = run.from().meta();
+        if (resource.deleting() && foreground.finalizers().stream().anyMatch(finalizers::contains)) {
+            return false;
+        }
+        boolean changed = false;
+        for (var child : findChildren(run).entrySet()) {
+            if (findFinalizer(child.getValue(), resource)
+                    .filter(finalizer -> !finalizers.contains(finalizer))
+                    .isPresent()) {
+                changed |= write(run, child.getKey(), child.getValue(), null, isDeletedInForeground(run));
+            }
+        }
+        return changed;
+    }
+
+    /**
+     * Tells whether the garbage collector is about to remove the reference to the resource from a held child. It does that without a precondition, so a
+     * child that was released just before would be left without any owner.
+     */
+    boolean awaitsGarbageCollector(PlanRun<?, ?> run) {
+        Meta resource = run.from().meta();
+        return resource.finalizers().contains(ForegroundDeletions.FINALIZER)
+                && findChildren(run).values().stream()
+                        .anyMatch(child -> !child.deleting()
+                                && child.owners().contains(resource.uid())
+                                && findFinalizer(child, resource).isPresent());
+    }
+
+    /** Stores that the resource is deleted in the foreground, because the operator may restart during a long backup. */
+    boolean rememberForeground(PlanRun<?, ?> run) {
+        Meta resource = run.from().meta();
+        return isDeletedInForeground(run)
+                && findChildren(run).values().stream()
+                        .anyMatch(child -> findFinalizer(child, resource).isPresent())
+                && run.objects().remember(run.attempt(), CleanupHold.FOREGROUND, resource.uid(), run.from());
+    }
+
+    private boolean isDeletedInForeground(PlanRun<?, ?> run) {
+        return run.from().meta().deleting()
+                && !selectors.isEmpty()
+                && foreground.include(StoredObject.of(run.from().object()));
+    }
+
+    /** The cached claims and Secrets that the resource owns, or that this controller holds for it. */
+    private Map<ObjectRef, StoredObject> findChildren(PlanRun<?, ?> run) {
+        Meta resource = run.from().meta();
+        var children = new LinkedHashMap<ObjectRef, StoredObject>();
+        for (WatchSelector selector : selectors) {
+            Caches.KindCache cache = run.objects().caches().of(selector);
+            var found = new ArrayList<>(cache.ownedBy(resource.key(), resource.uid()));
+            for (String finalizer : foreground.finalizers()) {
+                found.addAll(cache.ownedBy(resource.key(), new CleanupHold(resource.uid(), finalizer).format()));
+            }
+            found.forEach(child -> children.put(new ObjectRef(selector.kind(), child.key()), child));
+        }
+        return children;
+    }
+
+    /** The finalizer of the resource for which a child is held. */
+    private static Optional<String> findFinalizer(StoredObject child, Meta resource) {
+        String start = new CleanupHold(resource.uid(), "").format();
+        return child.owners().stream()
+                .filter(owner -> owner.startsWith(start))
+                .map(owner -> owner.substring(start.length()))
+                .findFirst();
+    }
+
+    /**
+     * Gives a child a hold, or with null removes it.
+     *
+     * @param ownsAgain whether a child that is still held gets back its reference to the resource
+     */
+    private boolean write(
+            PlanRun<?, ?> run, ObjectRef target, StoredObject child, @Nullable CleanupHold hold, boolean ownsAgain) {
+        if (child.deleting()) {
+            return false;
+        }
+        Writer writer = run.objects().writer();
+        String uid = run.from().meta().uid();
+        JsonObject live = writer.find(target, child.uid())
+                .filter(json -> hold == null
+                        ? CleanupHold.of(json)
+                                .filter(own -> own.uid().equals(uid))
+                                .isPresent()
+                        : Owners.include(json, uid))
+                .orElse(null);
+        if (live == null) {
+            return false;
+        }
+        var owners = new JsonArray();
+        Owners.references(live).forEach(owners::add);
+        if (hold != null) {
+            owners.add(referTo(target, live));
+        } else if (ownsAgain && owners.isEmpty()) {
+            owners.add(Codec.SHARED.encode(run.from().seen().ownerReference()));
+        }
+        var annotations = new JsonObject();
+        annotations.addProperty(CleanupHold.ANNOTATION, hold == null ? null : hold.format());
+        var meta = new JsonObject();
+        meta.addProperty("resourceVersion", Json.resourceVersion(live));
+        meta.add("annotations", annotations);
+        meta.add("ownerReferences", owners.isEmpty() ? null : owners);
+        run.attempt().checkMayWrite();
+        try {
+            writer.mergePatch(run.attempt(), target, Json.with(new JsonObject(), "metadata", meta));
+            return true;
+        } catch (ApiException e) {
+            if (!e.conflict() && !e.notFound()) {
+                throw e;
+            }
+            writer.unknown(run.attempt(), target);
+            throw new StaleObservationException(e.status());
+        }
+    }
+
+    private static JsonObject referTo(ObjectRef target, JsonObject object) {
+        var reference = new JsonObject();
+        reference.addProperty("apiVersion", target.kind().apiVersion());
+        reference.addProperty("kind", target.kind().kind());
+        reference.addProperty("name", target.key().name());
+        reference.addProperty("uid", Json.uid(object));
+        return reference;
+    }
+}

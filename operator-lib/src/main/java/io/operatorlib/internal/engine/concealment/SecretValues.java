@@ -166,7 +166,7 @@ public record SecretValues(Set<String> texts) {
         var masked = new StringBuilder();
         int end = 0;
         for (int start = found.nextSetBit(0); start >= 0; start = found.nextSetBit(end)) {
-            masked.append(message, end, start).append(MASK);
+            masked.append(message, /* start= */ end, /* end= */ start).append(MASK);
             end = found.nextClearBit(start);
         }
         return masked.append(message, end, message.length()).toString();

@@ -1,9 +1,11 @@
 package io.operatorlib.etcd.internal.operator;
 
 import io.kubernetes.client.openapi.models.V1PolicyRule;
+import io.operatorlib.Controller;
 import io.operatorlib.Installation;
 import io.operatorlib.Operator;
 import io.operatorlib.PartialPodTemplate;
+import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.yaml.KubeYaml;
 import java.util.List;
@@ -86,8 +88,10 @@ public final class EtcdInstallation {
         // A parent chart with an EtcdCluster needs them. In another namespace, the operator corrects their webhook.
         var converting = Operator.named(NAME).webhookServer(CustomResources.WEBHOOK.namespace(NAME));
         for (Crd crd : CustomResources.ALL) {
-            installation = installation.chartFile(
-                    "crds/" + crd.kind().plural() + ".yaml", converting.crd(crd).crdManifests());
+            // only the CRD of a kind with a controller has the default status
+            var operator =
+                    converting.crd(crd).controller(Controller.of(crd.kind()).reconcile(seen -> Plan.withoutStatus()));
+            installation = installation.chartFile("crds/" + crd.kind().plural() + ".yaml", operator.crdManifests());
         }
         return installation;
     }

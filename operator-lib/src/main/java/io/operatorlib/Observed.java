@@ -64,7 +64,7 @@ public final class Observed<S, T> {
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
 
-    /** The unknown states that were read. The engine prunes nothing, and ends no cleanup, by a plan that depends on one of them. */
+    /** The unknown states that were read, and {@code Resource} for an absent status. The engine prunes nothing, and ends no cleanup, by a plan that depends on one of them. */
     private final Set<Class<?>> unknownReads = ConcurrentHashMap.newKeySet();
 
     private Observed(Builder<S, T> builder) {
@@ -151,6 +151,9 @@ public final class Observed<S, T> {
 
     /** The resource as it was read. */
     public Resource<S, T> resource() {
+        if (resource.status() == null) {
+            unknownReads.add(Resource.class);
+        }
         return resource;
     }
 
@@ -169,10 +172,11 @@ public final class Observed<S, T> {
 
     /**
      * The stored status, for reporting what changed. Do not base decisions on it: any client may have written it, and it
-     * may be outdated. It is also empty if it does not fit its type: {@link #unknown} then says so.
+     * may be outdated. It is also empty if it does not fit its type: {@link #unknown} then says so, and a cleanup that
+     * has read it keeps its finalizer.
      */
     public Optional<T> status() {
-        return Optional.ofNullable(resource.status());
+        return Optional.ofNullable(resource().status());
     }
 
     /** The value that a plan has {@linkplain Plan#remember remembered} under this key. */

@@ -29,7 +29,7 @@ public final class ValueInternals {
         return plan.replace(status, steps);
     }
 
-    /** The unknown external states that were read from an observation since the last call. */
+    /** The unknown external states that were read from an observation since the last call, and {@code Resource} for an absent status. */
     public static Set<Class<?>> takeUnknownReads(Observed<?, ?> seen) {
         return seen.takeUnknownReads();
     }

@@ -6,6 +6,7 @@ import io.operatorlib.Meta;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
+import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.cache.StoredObject;
@@ -185,7 +186,7 @@ final class KeyReconciler<S, T> {
             guardPlan(attempt, from);
             Planned<T> planned = callForPlan(attempt, from, chooseFunction(attempt, from));
             Plan<T> plan = planned.plan();
-            PlanExecutor.Executed executed = executor.execute(attempt, from, plan, planned.missingAnswer());
+            PlanExecutor.Executed executed = executor.execute(attempt, from, plan, planned.missingInput());
             verified.endPlan(from.key());
             if (executed.result().end() instanceof End.Stale) {
                 return executed.result();
@@ -390,9 +391,9 @@ final class KeyReconciler<S, T> {
     /**
      * A plan as the executor carries it out.
      *
-     * @param missingAnswer a poll whose state the author's function has read, although it was unknown
+     * @param missingInput see {@link #describeMissingInput}
      */
-    private record Planned<T>(Plan<T> plan, Optional<Failure> missingAnswer) {}
+    private record Planned<T>(Plan<T> plan, Optional<String> missingInput) {}
 
     /** Calls the author's function. */
     private Planned<T> callForPlan(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
@@ -425,9 +426,17 @@ final class KeyReconciler<S, T> {
                     Failure.of(
                             StepName.PLAN, Outcome.Cause.RECONCILER_FAILED, "NoPlan", "the reconciler returned null")));
         }
-        return new Planned<>(
-                workloads.report(from.key(), plan),
-                polls.findAmong(unknownReads, from.seen(), !context.settings.requiresPolls(kind)));
+        return new Planned<>(workloads.report(from.key(), plan), describeMissingInput(from, unknownReads));
+    }
+
+    /** The end of a sentence such as "the finalizer stays", if the author's function has taken something unknown for absent. */
+    private Optional<String> describeMissingInput(Snapshot<S, T> from, Set<Class<?>> unknownReads) {
+        return polls.findAmong(unknownReads, from.seen(), !context.settings.requiresPolls(kind))
+                .map(poll -> " until " + poll.step() + " has an answer: " + poll.message())
+                .or(() -> from.gaps()
+                        .status()
+                        .filter(any -> unknownReads.contains(Resource.class))
+                        .map(why -> ", because " + why + ". Correct the status"));
     }
 
     /** After a reconcile that had nothing to do, a change that the reconciler has not read needs no further one. */

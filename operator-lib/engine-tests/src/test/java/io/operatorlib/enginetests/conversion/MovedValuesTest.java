@@ -78,7 +78,7 @@ class MovedValuesTest {
         install(Wide.class, 3);
 
         upgrade(Wide.class, 3, api::send);
-        assertThat(listReasons()).containsExactly("SpecPruned");
+        assertThat(listReasons()).containsExactly("PlanUnfinished", "SpecPruned");
 
         patch("{spec: {size: 3}}");
         assertThat(listReasons()).containsExactly("Reconciled");

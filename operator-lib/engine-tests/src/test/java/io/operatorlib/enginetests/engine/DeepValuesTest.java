@@ -183,8 +183,13 @@ class DeepValuesTest {
     }
 
     @Test
-    void aCleanupDoesNotEndWhileTheStatusCannotBeRead() {
-        start(reporting(Controller.of(APP)));
+    void aCleanupThatReadsTheStatusDoesNotEndWhileThatCannotBeRead() {
+        start(Controller.of(APP)
+                .cleanup("example.com/cleanup", seen -> {
+                    seen.status().ifPresent(status -> cleaned.add("size " + status.size()));
+                    return Plan.withoutStatus();
+                })
+                .reconcile(seen -> Plan.of(new Status(7, null))));
         patch(APPS + "/a/status", "{\"status\":{\"details\":" + DEEP + "}}");
         cluster.delete(APPS + "/a");
         settle();
@@ -197,6 +202,7 @@ class DeepValuesTest {
         patch(APPS + "/a/status", "{\"status\":{\"details\":null}}");
         sim.pass(Duration.ofMinutes(20)); // the retry of the refused status
         assertThat(cluster.get(APPS + "/a")).isEmpty();
+        assertThat(cleaned).contains("size 7");
     }
 
     @Test

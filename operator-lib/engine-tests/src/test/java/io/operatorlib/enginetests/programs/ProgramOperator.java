@@ -142,8 +142,9 @@ final class ProgramOperator {
                 made = declareCleanup(made, part.getKey(), part.getValue());
             }
         }
-        Reconciler<Spec, Status> reconciler = seen -> reconcile(seen, parts)
-                .condition(Condition.of("Controller" + number, true, "Started", "start " + start));
+        Reconciler<Spec, Status> reconciler = seen -> Plan.<Status>withoutStatus()
+                .condition(Condition.of("Controller" + number, true, "Started", "start " + start))
+                .and(reconcile(seen, parts));
         return now.named() ? made.reconcile("controller-" + number, reconciler) : made.reconcile(reconciler);
     }
 

@@ -134,10 +134,9 @@ public final class PlanExecutor<S, T> {
     /**
      * Carries out a plan; the result says how far it came.
      *
-     * @param missingAnswer a poll whose state the plan's function has read, although it was unknown
+     * @param missingInput see {@link PlanRun#describeMissingInput}
      */
-    public Executed execute(
-            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Optional<Failure> missingAnswer)
+    public Executed execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Optional<String> missingInput)
             throws InterruptedException {
         Meta resource = from.meta();
 
@@ -147,7 +146,7 @@ public final class PlanExecutor<S, T> {
                 attempt,
                 from,
                 plan,
-                missingAnswer,
+                missingInput,
                 before != null && before.uid().equals(resource.uid()) ? before.actions() : Map.of());
         try {
             return carryOut(run);
@@ -213,16 +212,10 @@ public final class PlanExecutor<S, T> {
             run.log().addStop(open.get());
             return false;
         }
-        Optional<String> unreadable = run.from().gaps().status();
-        if (unreadable.isPresent()) { // the cleanup may have missed what the status records
-            String why = "the finalizer stays, because " + unreadable.get() + ". Correct the status";
-            run.log().addStop(new StepLog.Open(FINALIZERS, StepState.WAITING, why));
-            run.pollIfStopped(); // a change of the status alone causes no reconcile
-            return false;
-        }
-        Optional<String> until = run.describeMissingAnswer();
+        Optional<String> until = run.describeMissingInput();
         if (until.isPresent()) {
             run.log().addStop(new StepLog.Open(FINALIZERS, StepState.WAITING, "the finalizer stays" + until.get()));
+            run.pollIfStopped(); // a change of the status alone causes no reconcile
             return false;
         }
         if (held.awaitsGarbageCollector(run)) {

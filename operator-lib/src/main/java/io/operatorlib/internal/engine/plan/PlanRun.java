@@ -6,7 +6,6 @@ import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.ActionError;
-import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
@@ -40,7 +39,7 @@ final class PlanRun<S, T> {
     private final ReconcileAttempt attempt;
     private final Snapshot<S, T> from;
     private final Plan<T> plan;
-    private final Optional<Failure> missingAnswer;
+    private final Optional<String> missingInput;
     private final PlanTree tree;
     private final StepLog log = new StepLog();
     private final ConcurrentApplies group;
@@ -73,13 +72,13 @@ final class PlanRun<S, T> {
             ReconcileAttempt attempt,
             Snapshot<S, T> from,
             Plan<T> plan,
-            Optional<Failure> missingAnswer,
+            Optional<String> missingInput,
             Map<PlannedAction, List<Step.Remember>> unrecorded) {
         this.services = services;
         this.attempt = attempt;
         this.from = from;
         this.plan = plan;
-        this.missingAnswer = missingAnswer;
+        this.missingInput = missingInput;
         this.tree = new PlanTree(ValueInternals.stepsOf(plan));
         this.group = new ConcurrentApplies(
                 attempt, services.runner().objects().targets(), services.applyThreads(), services.extraMemory());
@@ -101,9 +100,9 @@ final class PlanRun<S, T> {
         return plan;
     }
 
-    /** The end of a sentence such as "the finalizer stays", if the plan was made from a state whose poll has no answer. */
-    Optional<String> describeMissingAnswer() {
-        return missingAnswer.map(poll -> " until " + poll.step() + " has an answer: " + poll.message());
+    /** The end of a sentence such as "the finalizer stays", if the plan was made from a poll without an answer, or from an unreadable status. */
+    Optional<String> describeMissingInput() {
+        return missingInput;
     }
 
     PlanTree tree() {

@@ -48,7 +48,7 @@ final class PruneRule {
     boolean mayBegin() {
         return run.from().gaps().all().isEmpty()
                 && run.log().firstOpen().isEmpty()
-                && run.describeMissingAnswer().isEmpty();
+                && run.describeMissingInput().isEmpty();
     }
 
     /** Throws {@link StepRefusedException} if a child has to wait for another step. */
@@ -63,7 +63,7 @@ final class PruneRule {
                     StepRefusedException.WAITING,
                     child + " stays until this step is done: " + open.state().describe(open.step(), open.reason()));
         });
-        run.describeMissingAnswer().ifPresent(until -> {
+        run.describeMissingInput().ifPresent(until -> {
             run.log().noteAwaitedAnswer();
             throw new StepRefusedException(StepRefusedException.WAITING, child + " stays" + until);
         });

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A true {@linkplain #condition condition} or a Normal {@linkplain #event Event} after a step is not reported if that step fails.
  * </ul>
  *
- * <p>Two plans are equal if they have equal steps and reports.
+ * <p>Two plans are equal if they have equal steps and reports, and if their true conditions and Normal Events stand after the same steps.
  */
 public final class Plan<T> {
     private final @Nullable T status;

@@ -31,14 +31,17 @@ class PlanValuesTest {
                 .requeueAfter(Duration.ofSeconds(1))
                 .condition(Condition.ready(false, "Other", ""));
 
-        assertThat(one.and(other))
-                .isEqualTo(Plan.of("one")
+        var joined = one.and(other);
+
+        assertThat(joined.<String>withoutReports())
+                .isEqualTo(Plan.withoutStatus()
                         .run(new Call("a"))
                         .run(new Call("b"))
-                        .event("Seen", "a")
-                        .condition(Condition.of("Kept", true, "One", ""))
-                        .condition(Condition.ready(false, "Other", ""))
                         .requeueAfter(Duration.ofSeconds(1)));
+        assertThat(joined.status()).isEqualTo("one");
+        assertThat(joined.events()).containsExactly(new Plan.Note(false, "Seen", "a"));
+        assertThat(joined.conditions())
+                .containsExactly(Condition.of("Kept", true, "One", ""), Condition.ready(false, "Other", ""));
         assertThat(one.and(Plan.of("two")).status()).isEqualTo("two");
         assertThat(other.and(one).requeueAfter()).contains(Duration.ofSeconds(1));
     }

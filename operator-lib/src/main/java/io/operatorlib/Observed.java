@@ -313,7 +313,7 @@ public final class Observed<S, T> {
     /**
      * The state of an external system, as it was last polled for this spec.
      *
-     * <p>If you read a state that is unknown, your plan {@linkplain Plan#prune prunes} nothing, and a {@linkplain Controller#cleanup cleanup} keeps
+     * <p>If you read a state that is unknown, your plan {@linkplain Plan#prune prunes} nothing and deletes no object with data, and a {@linkplain Controller#cleanup cleanup} keeps
      * its finalizer, until the poll has an answer.
      *
      * @param type the class with which the controller {@linkplain Controller#polls polls} it

@@ -309,6 +309,8 @@ public final class Plan<T> {
     /**
      * Deletes an observed object, but not another one that has taken its name since. Kubernetes then deletes the objects that
      * it owns, such as the pods of a Job. A Secret that a user has supplied for {@link #generate} stays, with a Warning Event.
+     *
+     * <p>The deletion of a claim, a StatefulSet or another object that may hold data waits for the polls whose state your function has read, as {@link #prune()} does.
      */
     public Plan<T> delete(KubernetesObject observed) {
         return delete(observed, DeletionPropagation.BACKGROUND);

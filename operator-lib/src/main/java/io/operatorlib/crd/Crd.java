@@ -497,7 +497,7 @@ public final class Crd {
     private JsonObject spec() {
         var versions = new JsonArray();
         JsonObject stored = hub.tree(true).deepCopy();
-        if (settings.defaultStatus()) {
+        if (settings.defaultStatus() && kind().status() != Void.class) { // the library writes no status of such a kind
             DefaultStatus.addTo(Json.object(stored, "schema", "openAPIV3Schema"));
         }
         versions.add(stored);

@@ -77,6 +77,15 @@ class DefaultStatusTest {
     }
 
     @Test
+    void aKindWithoutAStatusLeavesItOut() {
+        record Text(String text) {}
+
+        assertThat(Crd.hub(Kind.of("example.com", "v1", "Note", Text.class, Void.class))
+                        .yaml())
+                .doesNotContain("observedGeneration: 0");
+    }
+
+    @Test
     void aStatusWithARuleOrADefaultOfItsOwnLeavesItOut() {
         assertThat(List.of(
                         Crd.hub(kind(Ruled.class)),

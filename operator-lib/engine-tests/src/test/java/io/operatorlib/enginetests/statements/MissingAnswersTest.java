@@ -14,6 +14,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Reconciler;
 import io.operatorlib.enginetests.statements.Apps.Call;
 import io.operatorlib.enginetests.statements.Apps.Spec;
 import io.operatorlib.enginetests.statements.Apps.Status;
@@ -103,6 +104,26 @@ class MissingAnswersTest {
 
         assertThat(findUidOfClaim()).isEqualTo(uid);
         assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void aRestartDeletesNoClaimThatThePlanDeletesByItself() {
+        Reconciler<Spec, Status> reconciler = seen -> readShards(seen).contains("east")
+                ? plan().apply(claim(seen, "east"))
+                : seen.owned(V1PersistentVolumeClaim.class, "a-east")
+                        .map(plan()::delete)
+                        .orElse(plan());
+        apps.start(polling().reconcile(reconciler));
+        apps.declare("a", "");
+        String uid = findUidOfClaim();
+
+        apps.start(polling().reconcile(reconciler));
+        assertThat(apps.has(V1PersistentVolumeClaim.class, "a-east")).isTrue();
+        assertThat(findUidOfClaim()).isEqualTo(uid);
+
+        shards = List.of();
+        apps.settle();
+        assertThat(apps.has(V1PersistentVolumeClaim.class, "a-east")).isFalse();
     }
 
     @Test

@@ -112,6 +112,31 @@ class ReportsTest {
     }
 
     @Test
+    void aConditionAfterAJobThatHasFailedIsNotWritten() {
+        apps.start(seen -> {
+            var plan = plan().applyAndWait(Apps.job(seen, "broken"));
+            return seen.spec().text().isEmpty() ? plan : claim(plan, "BackedUp");
+        });
+        apps.declare("a", "");
+
+        apps.declare("a", "report");
+
+        assertReported("BackedUp", false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theGenerationOfAResourceFollowsPlansThatReportNothing(boolean hasSteps) {
+        apps.start(seen -> hasSteps ? Plan.<Status>withoutStatus().apply(map(seen, "page")) : Plan.withoutStatus());
+
+        apps.declare("a", "one");
+        apps.declare("a", "two");
+
+        assertThat(Json.number(0, apps.get("a"), "status", "observedGeneration"))
+                .isEqualTo(2);
+    }
+
+    @Test
     void reportsAreNoSteps() {
         var plan = claim(plan(), "Seen").independently(part -> claim(part, "Other"));
 

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.concealment;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.cache.StoredObject;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A value counts from 4 characters on if it is generated, or if its key names a password, as {@code PGPASSWORD} does.
- *   <li>Otherwise it does not count if the last word of its key names something public, as in {@code DB_HOST}.
+ *   <li>Otherwise it does not count if the last word of its key names something public, as in {@code DB_HOST}, unless it has a login or a path, as a connection string does.
  *   <li>Any other value counts from 8 characters on.
  * </ol>
  *
@@ -42,6 +43,12 @@ public record SecretValues(Set<String> texts) {
     private static final Pattern PASSWORD_KEY = Pattern.compile("(?i)pass|pwd|secret|token|key|credential");
     private static final Pattern PUBLIC_KEY = Pattern.compile("(^|[-_.]|(?<=[a-z])(?=[A-Z]))"
             + "(?i:(user|host|db)?name|user|host|port|database|namespace|region|bucket|endpoint|type|provider|crt)$");
+
+    /** A login, or a URL with a path or a query. */
+    private static final Pattern CONNECTION = Pattern.compile(":[^@:\\s]++@|://[^/?\\s]*+[/?]\\S");
+
+    /** Escapes the characters of HTML, as Gson does by default. */
+    private static final Gson ESCAPING = new Gson();
 
     /** The first group of each is a confidential part of a value. */
     private static final List<Pattern> PARTS = List.of(
@@ -97,7 +104,9 @@ public record SecretValues(Set<String> texts) {
         String bare = value.replace("\uFEFF", "").strip();
         boolean confidential = isPassword || PASSWORD_KEY.matcher(key).find();
         if (confidential
-                || (bare.length() >= SHORTEST_VALUE && !PUBLIC_KEY.matcher(key).find())) {
+                || (bare.length() >= SHORTEST_VALUE
+                        && (!PUBLIC_KEY.matcher(key).find()
+                                || CONNECTION.matcher(bare).find()))) {
             add(bare, texts);
         }
         if (!key.endsWith(".crt")) {
@@ -129,7 +138,7 @@ public record SecretValues(Set<String> texts) {
         return mask(message, found);
     }
 
-    /** Marks where a message has a text, also as a request would have encoded it: in a URL, in JSON or in Base64. */
+    /** Marks where a message has a text, also as a request would have encoded it: in a URL, in JSON, in SQL or in Base64. */
     static void mark(String text, String message, BitSet found) {
         if (text.length() > message.length()) {
             return; // no encoding makes it shorter
@@ -139,7 +148,13 @@ public record SecretValues(Set<String> texts) {
         if (!text.chars().allMatch(each -> each < 0x80 && Character.isLetterOrDigit(each))) {
             String inForm = URLEncoder.encode(text, StandardCharsets.UTF_8);
             String inJson = new JsonPrimitive(text).toString();
-            Stream.of(inForm, inForm.replace("+", "%20"), inJson.substring(1, inJson.length() - 1))
+            String escaped = ESCAPING.toJson(text);
+            Stream.of(
+                            inForm,
+                            inForm.replace("+", "%20"),
+                            inJson.substring(1, inJson.length() - 1),
+                            escaped.substring(1, escaped.length() - 1),
+                            text.replace("'", "''"))
                     .forEach(encoded -> markExactly(encoded, message, found));
         }
     }

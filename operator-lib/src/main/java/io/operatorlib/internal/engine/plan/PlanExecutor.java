@@ -65,7 +65,7 @@ public final class PlanExecutor<S, T> {
      * The end of a plan.
      *
      * @param waiting why the plan has stopped, if no step has failed
-     * @param awaitsAnswer whether it has stopped at a pruning, only because a poll has no answer
+     * @param awaitsAnswer whether it has stopped at a pruning or a deletion, only because a poll has no answer
      * @param withheld the plan's conditions and Events that would tell of work which is not done
      * @param gone whether the last finalizer was removed, so that the resource no longer exists
      */
@@ -252,7 +252,7 @@ public final class PlanExecutor<S, T> {
                         .map(step -> Failure.ofWait(
                                 step.step(),
                                 step.reason() + services.finalizers().describeWayOut(resource))),
-                log.awaitsAnswer(),
+                log.awaitsAnswer() && !resource.deleting(),
                 log.findWithheld(),
                 gone);
     }

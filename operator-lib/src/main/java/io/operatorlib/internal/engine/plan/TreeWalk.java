@@ -140,6 +140,9 @@ final class TreeWalk<S, T> {
                 noteOpen(name, StepState.SKIPPED, "", !isActive);
             } else {
                 Result result = rule.carryOut(name);
+                if (result.state() == StepState.WAITING && rule.hasFailedJob()) {
+                    noteOpen(name, result.state(), result.reason(), /* hasFailed= */ true);
+                }
                 run.attempt()
                         .takeRefusedRotation()
                         .ifPresentOrElse(why -> failAlone(name, why), () -> end(name, result));
@@ -220,7 +223,7 @@ final class TreeWalk<S, T> {
         if (result.hold() == Hold.NONE) {
             return;
         }
-        // a pruning is left out for the sake of another step, or of a poll
+        // a pruning or a deletion is left out for the sake of another step, or of a poll
         noteOpen(
                 name,
                 result.state(),

@@ -78,7 +78,7 @@ public final class UndeclaredFinalizers {
                                 REASON,
                                 "the deletion waits for the finalizer " + name
                                         + ", which this operator has stored and no longer"
-                                        + " declares. Declare it with Controller.cleanup, or clean up by hand and remove the finalizer"));
+                                        + " declares. Declare it with Controller.cleanup, or clean up by hand and remove the finalizer, which leaves its claims and Secrets behind"));
     }
 
     private boolean isOurs(JsonObject live, String finalizer) {

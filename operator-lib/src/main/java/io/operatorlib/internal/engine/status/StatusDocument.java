@@ -145,9 +145,23 @@ public final class StatusDocument {
         keep(type);
     }
 
-    /** For a kind that has no fields to report: a stored {@code observedGeneration}, such as the default of its CRD, follows the plans. */
+    /**
+     * Tells whether a status has an older {@code observedGeneration}, such as the default of its CRD, and nothing that a plan has reported. Then even a plan
+     * without reports has to advance that field, or Flux and Helm would wait for ever.
+     */
+    static boolean isOnlyBehind(JsonObject status, long generation) {
+        return Json.number(generation, status, GENERATION) < generation
+                && Set.of(GENERATION, CONDITIONS).containsAll(status.keySet())
+                && Json.objects(status, CONDITIONS).stream()
+                        .map(condition -> Json.text(condition, "type"))
+                        .allMatch(type -> type.equals(Condition.RECONCILED)
+                                || type.equals(RememberedValues.CONDITION)
+                                || (type.equals(Condition.READY) && hasStandIn(status)));
+    }
+
+    /** Reports that a plan without a status and conditions has been carried out. */
     void advanceGeneration() {
-        if (open && fields.has(GENERATION)) {
+        if (open && isOnlyBehind(stored, generation)) {
             fields.addProperty(GENERATION, generation);
         }
     }

@@ -154,7 +154,7 @@ public final class StatusWriter<S, T> {
                         Condition.RECONCILED,
                         MissingAnswers.FAILED,
                         MissingAnswers.PENDING)
-                || (pending.isEmpty() && StatusDocument.hasStandIn(Json.object(from.object(), "status")));
+                || (pending.isEmpty() && looksUnfinished(from));
         try {
             boolean adopted = adoptFields(attempt, from.object());
             if (silent && (!form.isOpen() || !hasNews)) {
@@ -180,6 +180,14 @@ public final class StatusWriter<S, T> {
             scheduler.caught("the status of " + attempt.key(), e);
             return refused(attempt, from, outcome, result, Failure.of(STEP, e));
         }
+    }
+
+    /** Tells whether Flux and Helm would wait for a resource whose plan, which reports nothing, has been carried out. */
+    private static boolean looksUnfinished(Snapshot<?, ?> from) {
+        JsonObject status = Json.object(from.object(), "status");
+        return StatusDocument.hasStandIn(status)
+                || (!from.meta().deleting()
+                        && StatusDocument.isOnlyBehind(status, from.meta().generation()));
     }
 
     /** A plain status may report the last outcome. No write of {@code Reconciled} starts the reconcile that sees a new outcome. */
@@ -388,7 +396,7 @@ public final class StatusWriter<S, T> {
             plan.conditions().stream()
                     .filter(withheld::contains)
                     .forEach(condition -> document.withhold(condition.type()));
-        } else if (kind.status() == Void.class) {
+        } else if (outcome instanceof Outcome.Done && pendingPoll.isEmpty()) {
             document.advanceGeneration();
         }
         complete(document, attempt, object, generation, outcome);

@@ -26,7 +26,11 @@ class SecretValuesTest {
             dbUser     | shop-admin                     | shop-admin                    | shop-admin
             superuser  | correct-horse                  | xcorrect-horsex               | x***x
             sslmode    | require                        | require                       | require
-            endpoint   | https://me:hunter2@db          | at https://me:hunter2@db      | at https://me:***@db
+            endpoint   | https://me:hunter2@db          | at https://me:hunter2@db      | at ***
+            endpoint   | https://db:9000                | at https://db:9000            | at https://db:9000
+            endpoint   | https://hooks/T0/abc           | at https://hooks/T0/abc       | at ***
+            database   | me:hun/ter2@tcp(db)/shop       | open me:hun/ter2@tcp(db)/shop | open ***
+            password   | a<b&c=d                        | a\\u003cb\\u0026c\\u003dd      | ***
             url        | jdbc:x://db?password=hunter2&a | hunter2 is wrong              | *** is wrong
             token      | open sesame!                   | ?a=open+sesame%21             | ?a=***
             token      | open sesame!                   | /open%20sesame%21             | /***

@@ -102,7 +102,8 @@ class InstancePodTest {
         var current = observe(spec(null), instance("db-1", null, ClusterSpec.IMAGE));
 
         assertThat(InstanceImage.rememberDefault(former, Plan.withoutStatus()))
-                .isEqualTo(Plan.withoutStatus().remember("default-image", "former-default"));
+                .isEqualTo(
+                        Plan.withoutStatus().independently(part -> part.remember("default-image", "former-default")));
         assertThat(InstanceImage.rememberDefault(current, Plan.withoutStatus()).hasSteps())
                 .isFalse();
     }

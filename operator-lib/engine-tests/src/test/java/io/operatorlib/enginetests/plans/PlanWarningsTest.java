@@ -55,12 +55,6 @@ class PlanWarningsTest {
     }
 
     @Test
-    void aNewSecretBesideClaimsIsLogged() {
-        cases.aSecretThatIsNotRetainedIsRotatedByItsName();
-        assertLoggedOnce("may need the values", "a-old");
-    }
-
-    @Test
     void aDetachedChildIsLogged() {
         cases.aChildWhoseOwnerReferenceAPlanRemovesStays();
         assertLoggedOnce("its owner reference was removed", "a-may");

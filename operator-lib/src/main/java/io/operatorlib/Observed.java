@@ -276,7 +276,7 @@ public final class Observed<S, T> {
     /** The children with a name. The others do not count as read. */
     static <O extends KubernetesObject> Stream<O> findNamed(List<O> all, String name, Children.Read extent) {
         return all instanceof Children<O> children
-                ? children.read(child -> child.key().name().equals(name), extent).stream()
+                ? children.readNamed(name, extent).stream()
                 : all.stream().filter(object -> name.equals(object.getMetadata().getName()));
     }
 

@@ -1,10 +1,14 @@
 package io.operatorlib.internal.cache;
 
+import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.internal.kube.ObjectRef;
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,10 +20,13 @@ import org.jspecify.annotations.Nullable;
  * of it was read. Thread-safe.
  */
 public final class Children<V> extends AbstractList<V> implements RandomAccess {
+    private final KindRef kind;
     private final List<StoredObject> stored;
     private final Function<StoredObject, V> decoder;
     private final @Nullable Object[] decoded;
     private final Read[] reads;
+    private final Set<String> sought = new HashSet<>();
+    private volatile boolean listed;
     private @Nullable RuntimeException failure;
 
     /** How much of a child's status a plan may depend on, in ascending order. */
@@ -30,7 +37,8 @@ public final class Children<V> extends AbstractList<V> implements RandomAccess {
         WHOLE
     }
 
-    public Children(List<StoredObject> stored, Function<StoredObject, V> decoder) {
+    public Children(KindRef kind, List<StoredObject> stored, Function<StoredObject, V> decoder) {
+        this.kind = kind;
         this.stored = stored;
         this.decoder = decoder;
         this.decoded = new Object[stored.size()];
@@ -40,6 +48,7 @@ public final class Children<V> extends AbstractList<V> implements RandomAccess {
 
     @Override
     public int size() {
+        listed = true;
         return stored.size();
     }
 
@@ -50,10 +59,24 @@ public final class Children<V> extends AbstractList<V> implements RandomAccess {
 
     /** Reads some children, and leaves the others unread. */
     public List<V> read(Predicate<StoredObject> which, Read extent) {
-        return IntStream.range(0, size())
+        return IntStream.range(0, stored.size())
                 .filter(index -> which.test(stored.get(index)))
                 .mapToObj(index -> read(index, extent))
                 .toList();
+    }
+
+    /** Reads the children with a name. */
+    public synchronized List<V> readNamed(String name, Read extent) {
+        if (extent == Read.WHOLE) {
+            sought.add(name);
+        }
+        return read(child -> child.key().name().equals(name), extent);
+    }
+
+    /** Tells whether a reader has looked for a whole object, by its name or in the list, whether or not it was there. */
+    public synchronized boolean wasSought(ObjectRef object) {
+        return kind.equals(object.kind())
+                && (listed || sought.contains(object.key().name()));
     }
 
     @SuppressWarnings("unchecked") // only the decoder fills the array

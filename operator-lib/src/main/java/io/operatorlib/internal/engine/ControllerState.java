@@ -49,6 +49,7 @@ final class ControllerState<S, T> implements Workers.Calls {
         this.repeatedWrites = new RepeatedWrites(KindRef.of(controller.kind()));
         this.observer = new Observer<>(
                 controller,
+                context.managers.siblings(KindRef.of(controller.kind())).controllers(),
                 context.codec,
                 context.caches,
                 context.visible(KindRef.of(controller.kind())),

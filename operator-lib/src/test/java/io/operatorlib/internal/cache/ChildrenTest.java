@@ -9,6 +9,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.KindRef;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ class ChildrenTest {
 
     private final List<String> decoded = new ArrayList<>();
     private final Children<V1ConfigMap> children =
-            new Children<>(List.of(store("a", "{}"), store("b", "[]")), child -> {
+            new Children<>(KindRef.assumed("v1", "ConfigMap"), List.of(store("a", "{}"), store("b", "[]")), child -> {
                 decoded.add(child.key().name());
                 return Codec.SHARED.decode(V1ConfigMap.class, child.text());
             });

@@ -7,6 +7,7 @@ import static io.operatorlib.enginetests.statements.Apps.plainJob;
 import static io.operatorlib.enginetests.statements.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobStatus;
 import io.operatorlib.Controller;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A Job that has succeeded does not run again merely because it has gone. */
 class JobRepetitionTest {
     private static final String JOB = "/apis/batch/v1/namespaces/default/jobs/a-job";
+    private static final String MAP = "/api/v1/namespaces/default/configmaps/a-map";
 
     private final Apps apps = new Apps();
 
@@ -153,6 +155,44 @@ class JobRepetitionTest {
         assertThat(apps.reconciled("a"))
                 .startsWith("False PlanNotStable")
                 .contains("Keep a finished Job in every plan");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"name", "list", "rollout"})
+    void whatWaitsForAJobIsNotPrunedWhenTheJobHasGone(String form) {
+        apps.start(Controller.of(APP).owns(V1Job.class).owns(V1ConfigMap.class).reconcile(seen -> {
+            var rollout = Rollout.of(seen, buildExpiringJob(seen));
+            boolean done = switch (form) {
+                case "name" -> seesSuccess(seen);
+                case "list" -> !seen.owned(V1Job.class).isEmpty();
+                default -> rollout.complete();
+            };
+            Plan<Status> plan = form.equals("rollout") ? plan().apply(rollout) : plan().apply(buildExpiringJob(seen));
+            return (done ? plan.apply(new V1ConfigMap().metadata(seen.childMeta("map"))) : plan).prune();
+        }));
+        apps.declare("a", "import");
+
+        deleteJob();
+
+        assertThat(apps.cluster.get(MAP)).isPresent();
+        assertThat(apps.countJobs()).isOne();
+        assertThat(apps.reconciled("a")).contains(form.equals("rollout") ? "True" : "Rollout.of(seen, job)");
+    }
+
+    @Test
+    void aJobThatHasGoneStopsNoPruningIfNobodyLooksForIt() {
+        apps.start(Controller.of(APP).owns(V1Job.class).owns(V1ConfigMap.class).reconcile(seen -> {
+            Plan<Status> plan = plan().apply(plainJob(seen.childMeta("job"), "import"));
+            return (seen.spec().text().isEmpty() ? plan : plan.apply(new V1ConfigMap().metadata(seen.childMeta("map"))))
+                    .prune();
+        }));
+        apps.declare("a", "with a map");
+        deleteJob();
+        assertThat(apps.cluster.get(MAP)).isPresent();
+
+        apps.declare("a", "");
+
+        assertThat(apps.cluster.get(MAP)).isEmpty();
     }
 
     @Test

@@ -3,12 +3,14 @@ package io.operatorlib.internal.engine.observe;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
+import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,10 +30,21 @@ public final class ForegroundDeletions {
     public static final String FINALIZER = "foregroundDeletion";
 
     private final List<String> finalizers;
+    private final List<Declarations<?, ?>> controllers;
+    private final List<String> allFinalizers;
     private final Set<String> uids = ConcurrentHashMap.newKeySet();
 
-    ForegroundDeletions(Declarations<?, ?> controller) {
-        this.finalizers = controller.cleanups().stream()
+    /** @param controllers all of the operator's controllers for the kind */
+    ForegroundDeletions(Declarations<?, ?> controller, List<Declarations<?, ?>> controllers) {
+        this.finalizers = findFinalizers(controller);
+        this.controllers = controllers;
+        this.allFinalizers = controllers.stream()
+                .flatMap(each -> findFinalizers(each).stream())
+                .toList();
+    }
+
+    private static List<String> findFinalizers(Declarations<?, ?> controller) {
+        return controller.cleanups().stream()
                 .filter(cleanup -> !cleanup.last())
                 .map(DeclaredCleanup::finalizer)
                 .toList();
@@ -40,6 +53,20 @@ public final class ForegroundDeletions {
     /** The finalizers for which children are held, in the order of their cleanups: all but those of external systems, which run no pods. */
     public List<String> finalizers() {
         return finalizers;
+    }
+
+    /** The same for all controllers of the kind. A child has one hold, which names the finalizer of the controller that came first. */
+    public List<String> allFinalizers() {
+        return allFinalizers;
+    }
+
+    /** What the controllers own whose cleanups have one of these finalizers. */
+    public List<WatchSelector> findOwnedFor(Collection<String> pending) {
+        return controllers.stream()
+                .filter(each -> findFinalizers(each).stream().anyMatch(pending::contains))
+                .flatMap(each -> each.owned().stream())
+                .map(WatchSelector::of)
+                .toList();
     }
 
     void resourceChanged(Change change) {
@@ -78,7 +105,7 @@ public final class ForegroundDeletions {
             return children;
         }
         var all = new TreeMap<ResourceKey, StoredObject>();
-        for (String finalizer : finalizers) {
+        for (String finalizer : allFinalizers) {
             cache.ownedBy(resource.key(), new CleanupHold(resource.uid(), finalizer).format()).stream()
                     .flatMap(child -> cache.withContent(child).stream())
                     .forEach(child -> all.put(child.key(), child));

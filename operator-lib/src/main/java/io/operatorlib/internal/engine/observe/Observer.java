@@ -64,9 +64,13 @@ public final class Observer<S, T> {
     private final Map<ResourceKey, SeenSecrets> seenSecrets = new ConcurrentHashMap<>();
     private final Interner<SecretValues> secretValues = Interners.newWeakInterner();
 
-    /** @param client reads the objects that resources name */
+    /**
+     * @param siblings all of the operator's controllers for the kind
+     * @param client reads the objects that resources name
+     */
     public Observer(
             Declarations<S, T> controller,
+            List<Declarations<?, ?>> siblings,
             Codec codec,
             Caches caches,
             SelectedNamespaces namespaces,
@@ -80,7 +84,7 @@ public final class Observer<S, T> {
         this.client = client;
         this.scheduler = scheduler;
 
-        this.foreground = new ForegroundDeletions(controller);
+        this.foreground = new ForegroundDeletions(controller, siblings);
         this.secrets = new UnownedSecrets(controller, caches, client);
         controller.watches().forEach(each -> watched.add(watching(each)));
     }
@@ -360,7 +364,7 @@ public final class Observer<S, T> {
             stored = secrets.addTo(stored, cache, builder.build());
             stored.forEach(secret -> values.add(cache.selector(), secret));
         }
-        var children = new Children<V>(stored, child -> reader.object(selection, child));
+        var children = new Children<V>(cache.selector().kind(), stored, child -> reader.object(selection, child));
         // only a class of the user's can fail to fit, and that is reported whether or not the child is read
         if (selection.kind().isPresent() || !WatchSelector.isWhole(selection)) {
             decodeAll(children);

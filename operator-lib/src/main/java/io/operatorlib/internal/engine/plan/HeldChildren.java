@@ -72,37 +72,59 @@ final class HeldChildren {
                 .filter(finalizers::contains)
                 .reduce((earlier, later) -> later)
                 .map(finalizer -> new CleanupHold(resource.uid(), finalizer));
-        if (wanted.isEmpty() || resource.deleting()) {
+        if (foreground.finalizers().isEmpty() || resource.deleting()) {
             return false;
         }
         Map<ObjectRef, StoredObject> children = findChildren(run);
+        boolean changed = false;
         for (ObjectRef target : run.attempt().written()) {
             children.remove(target); // the caches may not show this plan's writes yet
-            run.attempt()
-                    .result(target)
-                    .filter(json -> isSelected(target, json))
-                    .ifPresent(json -> children.put(target, StoredObject.of(json)));
+            JsonObject json = run.attempt().result(target).orElseGet(JsonObject::new);
+            if (!json.isEmpty() && isSelected(selectors, target, json)) {
+                children.put(target, StoredObject.of(json));
+            } else if (CleanupHold.of(json)
+                    .filter(hold -> foreground.finalizers().contains(hold.finalizer()))
+                    .isPresent()) {
+                // it has left the selection, so no later plan would find it
+                changed |= release(run, target, StoredObject.of(json), resource.uid(), /* ownsAgain= */ false);
+            }
         }
-        boolean changed = false;
         for (var child : children.entrySet()) {
             List<String> owners = child.getValue().owners();
             Optional<String> finalizer = findFinalizer(child.getValue(), resource);
             boolean owned = owners.contains(resource.uid());
             if (finalizer.isPresent() && !owned) {
-                changed |= write(run, child.getKey(), child.getValue(), null, /* ownsAgain= */ false);
+                changed |= release(run, child.getKey(), child.getValue(), resource.uid(), /* ownsAgain= */ false);
             } else if (owned
                     && finalizer.isEmpty()
                     && owners.stream()
                                     .filter(owner -> CleanupHold.readUid(owner).equals(owner))
                                     .count()
                             == 1) {
-                changed |= write(run, child.getKey(), child.getValue(), wanted.get(), /* ownsAgain= */ false);
+                changed |= wanted.isPresent()
+                        ? write(
+                                run,
+                                child.getKey(),
+                                child.getValue(),
+                                resource.uid(),
+                                wanted.get(),
+                                /* ownsAgain= */ false)
+                        : releaseFromFormerOwner(run, child.getKey(), child.getValue());
             }
         }
         return changed;
     }
 
-    private boolean isSelected(ObjectRef target, JsonObject object) {
+    /** Ends the hold that an earlier resource has left on a child, which this resource has taken back. */
+    private boolean releaseFromFormerOwner(PlanRun<?, ?> run, ObjectRef target, StoredObject child) {
+        Optional<String> former = child.owners().stream()
+                .map(CleanupHold::readUid)
+                .filter(uid -> !uid.equals(run.from().meta().uid()))
+                .findFirst();
+        return former.isPresent() && release(run, target, child, former.get(), /* ownsAgain= */ false);
+    }
+
+    private static boolean isSelected(List<WatchSelector> selectors, ObjectRef target, JsonObject object) {
         return selectors.stream()
                 .anyMatch(selector -> selector.kind().equals(target.kind()) && selector.matches(object));
     }
@@ -117,15 +139,32 @@ final class HeldChildren {
         if (resource.deleting() && foreground.finalizers().stream().anyMatch(finalizers::contains)) {
             return false;
         }
+        List<WatchSelector> needed = resource.deleting() ? foreground.findOwnedFor(finalizers) : List.of();
         boolean changed = false;
         for (var child : findChildren(run).entrySet()) {
             if (findFinalizer(child.getValue(), resource)
-                    .filter(finalizer -> !finalizers.contains(finalizer))
-                    .isPresent()) {
-                changed |= write(run, child.getKey(), child.getValue(), null, isDeletedInForeground(run));
+                            .filter(finalizer -> !finalizers.contains(finalizer))
+                            .isPresent()
+                    && !isNeeded(run, needed, child.getKey(), child.getValue())) {
+                changed |= release(run, child.getKey(), child.getValue(), resource.uid(), isDeletedInForeground(run));
             }
         }
         return changed;
+    }
+
+    private boolean release(PlanRun<?, ?> run, ObjectRef target, StoredObject child, String uid, boolean ownsAgain) {
+        return write(run, target, child, uid, null, ownsAgain);
+    }
+
+    /** Tells whether another controller owns a child, and has yet to end its cleanup. That controller then ends the hold. */
+    private static boolean isNeeded(
+            PlanRun<?, ?> run, List<WatchSelector> needed, ObjectRef target, StoredObject child) {
+        return !needed.isEmpty()
+                && run.objects()
+                        .writer()
+                        .find(target, child.uid())
+                        .filter(json -> isSelected(needed, target, json))
+                        .isPresent();
     }
 
     /**
@@ -156,14 +195,14 @@ final class HeldChildren {
                 && foreground.include(StoredObject.of(run.from().object()));
     }
 
-    /** The cached claims and Secrets that the resource owns, or that this controller holds for it. */
+    /** The cached claims and Secrets that the resource owns, or that are held for it. */
     private Map<ObjectRef, StoredObject> findChildren(PlanRun<?, ?> run) {
         Meta resource = run.from().meta();
         var children = new LinkedHashMap<ObjectRef, StoredObject>();
         for (WatchSelector selector : selectors) {
             Caches.KindCache cache = run.objects().caches().of(selector);
             var found = new ArrayList<>(cache.ownedBy(resource.key(), resource.uid()));
-            for (String finalizer : foreground.finalizers()) {
+            for (String finalizer : foreground.allFinalizers()) {
                 found.addAll(cache.ownedBy(resource.key(), new CleanupHold(resource.uid(), finalizer).format()));
             }
             found.forEach(child -> children.put(new ObjectRef(selector.kind(), child.key()), child));
@@ -183,15 +222,20 @@ final class HeldChildren {
     /**
      * Gives a child a hold, or with null removes it.
      *
+     * @param uid that of the resource whose hold it is
      * @param ownsAgain whether a child that is still held gets back its reference to the resource
      */
     private boolean write(
-            PlanRun<?, ?> run, ObjectRef target, StoredObject child, @Nullable CleanupHold hold, boolean ownsAgain) {
+            PlanRun<?, ?> run,
+            ObjectRef target,
+            StoredObject child,
+            String uid,
+            @Nullable CleanupHold hold,
+            boolean ownsAgain) {
         if (child.deleting()) {
             return false;
         }
         Writer writer = run.objects().writer();
-        String uid = run.from().meta().uid();
         JsonObject live = writer.find(target, child.uid())
                 .filter(json -> hold == null
                         ? CleanupHold.of(json)

@@ -44,6 +44,30 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
                 .ifPresent(job -> run.records().forget(run.attempt(), job, run.from()));
     }
 
+    /** A plain Job of the plan that has succeeded and is gone, and for which the reconciler has looked in vain. It may take the Job for unfinished. */
+    static Optional<ObjectRef> findMissed(PlanRun<?, ?> run) {
+        for (Step step : run.tree().singles()) {
+            if (step instanceof Step.Apply apply
+                    && run.objects().targets().kindOf(apply).equals(Optional.of(ChildRecords.JOBS))) {
+                var target = new ObjectRef(
+                        ChildRecords.JOBS,
+                        StepTargets.key(
+                                apply.object(), ChildRecords.JOBS, run.from().meta()));
+                if (run.from().children().stream().anyMatch(kind -> kind.wasSought(target))
+                        && hasSucceededAndGone(run, run.objects().desired(apply.object(), run.from()))) {
+                    return Optional.of(target);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasSucceededAndGone(PlanRun<?, ?> run, DesiredObject job) {
+        return Json.at(job.json(), "metadata", "annotations", Revision.ANNOTATION) == null
+                && new JobRecord(run.objects(), run.attempt(), job, run.from()).isStored()
+                && run.objects().live(run.attempt(), job.target()).isEmpty();
+    }
+
     /** Writes the Job. Only a cleanup can wait for one that it creates: elsewhere the next plan cannot repeat the step. */
     WorkloadProgress write(StepName name) throws Exception {
         if (step instanceof Step.Create && !run.from().meta().deleting()) {

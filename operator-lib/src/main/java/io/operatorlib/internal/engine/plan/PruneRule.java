@@ -48,7 +48,8 @@ final class PruneRule {
     boolean mayBegin() {
         return run.from().gaps().all().isEmpty()
                 && run.log().firstOpen().isEmpty()
-                && run.describeMissingInput().isEmpty();
+                && run.describeMissingInput().isEmpty()
+                && PlainJob.findMissed(run).isEmpty();
     }
 
     /** Throws {@link StepRefusedException} if a child has to wait for another step. */
@@ -66,6 +67,13 @@ final class PruneRule {
         run.describeMissingInput().ifPresent(until -> {
             run.log().noteAwaitedAnswer();
             throw new StepRefusedException(StepRefusedException.WAITING, child + " stays" + until);
+        });
+        PlainJob.findMissed(run).ifPresent(job -> {
+            throw new StepRefusedException(
+                    StepRefusedException.UNSTABLE,
+                    child + " stays, because the reconciler has looked in seen.owned for " + job
+                            + ", which has succeeded and is gone. Apply the Job as Rollout.of(seen, job), and ask that"
+                            + " rollout's complete(), which stays true");
         });
     }
 

@@ -57,6 +57,10 @@ public final class Siblings {
         controllers.put(applier, controller);
     }
 
+    public List<Declarations<?, ?>> controllers() {
+        return List.copyOf(controllers.values());
+    }
+
     public boolean isAlone() {
         return controllers.size() == 1;
     }

@@ -76,7 +76,7 @@ class StatementsPassChecksTest {
             SimulatedStorage.addTo(cluster);
             return cluster;
         };
-        return Checks.tests(ChaosScenario.ofFixture("held", start::apply, cluster -> cluster)
+        return Checks.tests(ChaosScenario.ofFixture("held", start, cluster -> cluster)
                 .given(Workshop.APP, "a", new Spec(""))
                 .eventually(
                         "the claim exists",

@@ -217,7 +217,7 @@ final class HelmChartIT {
         }
     }
 
-    /** Leaves out rules, dashboards and the strategy, on which no value acts, and the order of variables. */
+    /** Leaves out rules, dashboards, the strategy and the annotations of the Namespace, on which no value acts, and the order of variables. */
     private List<JsonObject> renderWithoutContents(Path helm, Path chart, String values) throws Exception {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
         var made = objects(run(helm, "template", chart, "-nshop", "-f", file).successful());
@@ -225,6 +225,9 @@ final class HelmChartIT {
             object.remove("rules");
             object.remove("data");
             Json.object(object, "spec").remove("strategy");
+            if (Json.text(object, "kind").equals("Namespace")) {
+                Json.object(object, "metadata").remove("annotations");
+            }
             Json.objects(object, "spec", "template", "spec", "containers")
                     .forEach(container -> container
                             .getAsJsonArray("env")
@@ -415,8 +418,6 @@ final class HelmChartIT {
                 .successful();
 
         assertThat(made).contains("image: mirror.example/etcd-operator:").doesNotContain("namespace: etcd-operator");
-        assertThat(ofKind(objects(made), "CustomResourceDefinition"))
-                .hasSize(3)
-                .allMatch(crd -> Json.object(crd, "metadata", "annotations").has("kustomize.toolkit.fluxcd.io/prune"));
+        assertThat(ofKind(objects(made), "CustomResourceDefinition")).isEmpty();
     }
 }

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -91,6 +92,8 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
 
     private Operator operator() {
         var created = new HashSet<String>();
+        var found = new HashSet<
+                String>(); // by the last poll of this process, so the library cannot tell when it is unknown
         return Operator.named("topics")
                 .crd(Crd.hub(TOPIC))
                 .controller(Controller.of(TOPIC)
@@ -102,7 +105,11 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
                                         .map(secret -> new Token(
                                                 new String(secret.getData().get("token"), StandardCharsets.UTF_8)))
                                         .orElseThrow(() -> new IllegalStateException("create the Secret account")))
-                        .polls(Remote.class, Duration.ofMinutes(30), this::poll)
+                        .polls(Remote.class, Duration.ofMinutes(30), seen -> {
+                            Remote remote = poll(seen);
+                            var unused = remote.topic().isPresent() ? found.add(name(seen)) : found.remove(name(seen));
+                            return remote;
+                        })
                         .handles(Put.class, (put, seen, context) -> {
                             if (created.add(name(seen))
                                     || broker.containsKey(name(seen))
@@ -111,7 +118,7 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
                             }
                         })
                         .handles(Remove.class, (remove, seen, context) -> remove(seen))
-                        .cleanup("example.com/topic", this::cleanUp)
+                        .cleanup("example.com/topic", seen -> cleanUp(seen, found))
                         .reconcile(this::reconcile));
     }
 
@@ -126,7 +133,11 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
                 return none;
             }
             var plan = none.condition(Condition.unknown("Ready", "NoAnswer", unknown.reason()));
-            return bug == Bug.UNKNOWN_DROPS_CHILD ? plan.prune() : plan;
+            return bug == Bug.UNKNOWN_DROPS_CHILD
+                    ? seen.owned(V1ConfigMap.class, seen.meta().name() + "-client")
+                            .map(plan::delete)
+                            .orElse(plan)
+                    : plan;
         }
         Optional<Stored> topic = findTopic(seen);
         String size = String.valueOf(seen.spec().size());
@@ -148,9 +159,9 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
         return current ? plan : plan.run(new Put(seen.spec().size()));
     }
 
-    private Plan<Status> cleanUp(Observed<Spec, Status> seen) {
+    private Plan<Status> cleanUp(Observed<Spec, Status> seen, Set<String> found) {
         boolean done = switch (bug) {
-            case UNKNOWN_IS_REMOVED -> findTopic(seen).isEmpty();
+            case UNKNOWN_IS_REMOVED -> !found.contains(name(seen));
             case CLEANUP_TRUSTS_STATUS ->
                 !new Status(true).equals(seen.resource().status());
             case CLEANUP_NEEDS_SECRET -> false;

@@ -167,7 +167,7 @@ enum ChildKind {
                         "'completions':9",
                         c.maybe("parallelism", "0", "2"),
                         c.maybe("suspend", "true", "false"),
-                        c.maybe("ttlSecondsAfterFinished", "0", "60"),
+                        c.maybe("activeDeadlineSeconds", "600", "3600"),
                         "'template':{'spec':{'restartPolicy':'Never','containers':[{'name':'app','image':"
                                 + c.one("image", "'app:1'", "'app:2'") + "}]}}");
             case CRON_JOB ->

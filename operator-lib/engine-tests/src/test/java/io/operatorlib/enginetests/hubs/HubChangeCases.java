@@ -141,7 +141,8 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
                 .hasMessageContaining("Crd.dropping");
         assertThat(installed().storage()).isEqualTo("v1");
 
-        upgrade(operator(notes.promoted().dropping(".spec.message")));
+        // without a conversion, a client of the spoke loses the hub's field too
+        upgrade(operator(notes.promoted().dropping(".spec.message", ".spec.text")));
         awaitMigration();
     }
 

@@ -61,7 +61,10 @@ class StoredArchivesTest {
         assertThat(readReconciledReason("importing")).isEqualTo("Waiting");
         assertThat(listChanges("jobs|secrets|deployments|persistentvolumeclaims|customresourcedefinitions"))
                 .containsExactlyInAnyOrder(
-                        "patch importing-data 200", "patch invalid-data 200", "patch ready-data 200");
+                        "patch archives.example.com 200", // the CRD gets the default status
+                        "patch importing-data 200",
+                        "patch invalid-data 200",
+                        "patch ready-data 200");
         for (String name : List.of("ready", "invalid", "importing")) {
             assertThat(cluster.get(CORE + "persistentvolumeclaims/" + name + "-data")
                             .flatMap(CleanupHold::of))

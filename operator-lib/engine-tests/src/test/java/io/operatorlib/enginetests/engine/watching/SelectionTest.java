@@ -174,6 +174,7 @@ class SelectionTest {
                 world.greet("g" + i, i < 10 ? "key" : "other");
             }
             world.sim.eventually(World.SOON, "all are reconciled", () -> told.size() == 20);
+            world.sim.pass(World.SOON); // the first status of each causes a further reconcile
             told.clear();
             world.post("/api/v1/namespaces/shared/secrets", "{'metadata':{'name':'key'}}");
             world.post("/api/v1/namespaces/default/secrets", "{'metadata':{'name':'other'}}");

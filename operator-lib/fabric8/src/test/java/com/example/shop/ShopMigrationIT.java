@@ -323,7 +323,11 @@ class ShopMigrationIT {
         return List.of(
                 children().stream().map(child -> child.getMetadata().getUid()).toList(),
                 children().stream()
-                        .map(child -> child.getMetadata().getOwnerReferences())
+                        .map(child -> child.getMetadata().getOwnerReferences().stream()
+                                // a reference to itself holds the claim for the cleanup
+                                .filter(owner -> !owner.getUid()
+                                        .equals(child.getMetadata().getUid()))
+                                .toList())
                         .toList(),
                 deployment().getSpec(),
                 user.configMaps().inNamespace("default").withName("a").get().getData());

@@ -55,6 +55,8 @@ class GeneratedSchemasIT {
         assertThat(before.keySet()).anyMatch(path -> path.contains("openAPIV3Schema"));
         Set<String> paths = new TreeSet<>(before.keySet());
         paths.addAll(today.keySet());
+        // reconcilers never see the default status, and a CRD gets or loses it without a new revision
+        paths.removeIf(path -> path.endsWith(".properties.status.default.observedGeneration"));
         assertThat(paths.stream()
                         .filter(path -> !Objects.equals(before.get(path), today.get(path)))
                         .map(path -> path + ": was " + before.get(path) + ", is " + today.get(path)))

@@ -343,8 +343,11 @@ class ShopMigrationIT {
                         .get());
     }
 
+    /** Leaves out the patch that holds the claim for the cleanup, which is not handed back. */
     private static List<String> managers(HasMetadata object) {
         return object.getMetadata().getManagedFields().stream()
+                .filter(entry -> !(entry.getOperation().equals("Update")
+                        && entry.getFieldsV1().toString().contains("held-for")))
                 .map(ManagedFieldsEntry::getManager)
                 .toList();
     }

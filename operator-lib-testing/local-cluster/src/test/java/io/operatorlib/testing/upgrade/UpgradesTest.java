@@ -51,7 +51,7 @@ class UpgradesTest {
             NEW_PASSWORD    | 7 | changed Secret default/a-login: data.password (has another value)
             OTHER_URL       | 4 | changed Secret default/a-url: data.url
             DROPPED_FIELD   | 3 | refused CustomResourceDefinition shops.example.com: v1 .spec.theme
-            LOWER_REVISION  | 4 | refused CustomResourceDefinition shops.example.com: spec.versions[v1].additionalPrinterColumns
+            LOWER_REVISION  | 5 | refused CustomResourceDefinition shops.example.com: spec.versions[v1].additionalPrinterColumns
             OTHER_SELECTOR  | 3 | the operator cannot reconcile shop default/a: *spec.selector
             OTHER_NAMESPACE | 2 | the operator never reconciled shop default/a
             """)

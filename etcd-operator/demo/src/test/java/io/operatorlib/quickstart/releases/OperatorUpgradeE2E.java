@@ -256,15 +256,15 @@ class OperatorUpgradeE2E {
                     continue;
                 }
                 String name = kind + "/" + Json.key(object).name();
-                for (String field : List.of(
-                        "spec",
-                        "data",
-                        "metadata.uid",
-                        "metadata.finalizers",
-                        "metadata.ownerReferences",
-                        "metadata.deletionTimestamp")) {
+                for (String field :
+                        List.of("spec", "data", "metadata.uid", "metadata.finalizers", "metadata.deletionTimestamp")) {
                     state.put(name + " " + field, String.valueOf(Json.at(object, field.split("\\.", -1))));
                 }
+                // a reference to itself only holds the object until the cleanup has ended
+                List<JsonObject> owners = Json.objects(object, "metadata", "ownerReferences").stream()
+                        .filter(owner -> !Json.text(owner, "uid").equals(Json.uid(object)))
+                        .toList();
+                state.put(name + " owners", owners.toString());
                 Json.objects(object, "status", "containerStatuses")
                         .forEach(container ->
                                 state.put(name + " restarts", String.valueOf(container.get("restartCount"))));

@@ -112,9 +112,22 @@ public final class ContinuousBackup {
         }
         var pod = UploaderPod.findNewest(seen).filter(uploader::describes);
         boolean answers = pod.flatMap(any -> UploaderState.find(seen, any)).isPresent();
-        return Plan.<BackupStatus>withoutStatus()
+        var reported = report.reportUploader(pod, since);
+        return copyReports(reported)
                 .independently(answers ? steps : steps.requeueAfter(AGAIN))
-                .and(report.reportUploader(pod, since));
+                .and(reported);
+    }
+
+    /** What is known of the snapshots holds even if the uploader is refused, so it also stands before the uploader's steps. */
+    private static Plan<BackupStatus> copyReports(Plan<BackupStatus> reported) {
+        var copy = Plan.<BackupStatus>withoutStatus();
+        for (var condition : reported.conditions()) {
+            copy = copy.condition(condition);
+        }
+        for (var event : reported.events()) {
+            copy = event.warning() ? copy : copy.event(event.reason(), event.message());
+        }
+        return copy;
     }
 
     private boolean isClaimShared() {

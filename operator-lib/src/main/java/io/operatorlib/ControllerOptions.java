@@ -98,7 +98,8 @@ public final class ControllerOptions {
     /**
      * Declares that a poll without an answer is an ordinary state, which the reconciler reports itself. Use it if you poll the health of
      * your own pods. Such a poll then keeps its interval, leaves {@code Reconciled} alone, and causes no warning and no alert. Its
-     * failure counts as an answer, so it holds back neither {@link Plan#prune()} nor the end of a cleanup.
+     * failure counts as an answer, so it holds back neither {@link Plan#prune()} nor the end of a cleanup. Your applies, patches and deletes of
+     * objects without data also go on while a poll is pending.
      */
     public ControllerOptions expectsFailedPolls() {
         return with(KindOptions.Flag.EXPECTS_FAILED_POLLS);
@@ -120,7 +121,8 @@ public final class ControllerOptions {
      * ControllerOptions.of(SITE).readyDespite(failed -> failed.concerns("ConfigMap", "dashboard"))
      * }</pre>
      *
-     * <p>Plan such a step {@linkplain Plan#independently independently}, because a failure ends the steps after it.
+     * <p>Plan such a step {@linkplain Plan#independently independently}, because a failure ends the steps after it. A Job that has failed is
+     * tested too, with the reason {@code JobFailed}.
      *
      * @param harmless a pure function. After several calls, a failure has to pass one of the tests
      */

@@ -15,6 +15,7 @@ import io.operatorlib.internal.declarations.ImperativeReconciler;
 import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.MissingAnswers;
+import io.operatorlib.internal.engine.attempt.MissingInput;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
@@ -388,12 +389,8 @@ final class KeyReconciler<S, T> {
         }
     }
 
-    /**
-     * A plan as the executor carries it out.
-     *
-     * @param missingInput see {@link #describeMissingInput}
-     */
-    private record Planned<T>(Plan<T> plan, Optional<String> missingInput) {}
+    /** A plan as the executor carries it out. */
+    private record Planned<T>(Plan<T> plan, Optional<MissingInput> missingInput) {}
 
     /** Calls the author's function. */
     private Planned<T> callForPlan(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
@@ -426,17 +423,20 @@ final class KeyReconciler<S, T> {
                     Failure.of(
                             StepName.PLAN, Outcome.Cause.RECONCILER_FAILED, "NoPlan", "the reconciler returned null")));
         }
-        return new Planned<>(workloads.report(from.key(), plan), describeMissingInput(from, unknownReads));
+        return new Planned<>(workloads.report(from.key(), plan), findMissingInput(from, unknownReads));
     }
 
-    /** The end of a sentence such as "the finalizer stays", if the author's function has taken something unknown for absent. */
-    private Optional<String> describeMissingInput(Snapshot<S, T> from, Set<Class<?>> unknownReads) {
-        return polls.findAmong(unknownReads, from.seen(), !context.settings.requiresPolls(kind))
-                .map(poll -> " until " + poll.step() + " has an answer: " + poll.message())
+    private Optional<MissingInput> findMissingInput(Snapshot<S, T> from, Set<Class<?>> unknownReads) {
+        boolean requiresPolls = context.settings.requiresPolls(kind);
+        return polls.findAmong(unknownReads, from.seen(), !requiresPolls)
+                .map(poll -> new MissingInput(
+                        " until " + poll.step() + " has an answer: " + poll.message(),
+                        requiresPolls && poll.reason().equals(MissingAnswers.PENDING)))
                 .or(() -> from.gaps()
                         .status()
                         .filter(any -> unknownReads.contains(Resource.class))
-                        .map(why -> ", because " + why + ". Correct the status"));
+                        .map(why -> new MissingInput(
+                                ", because " + why + ". Correct the status", /* holdsChanges= */ false)));
     }
 
     /** After a reconcile that had nothing to do, a change that the reconciler has not read needs no further one. */

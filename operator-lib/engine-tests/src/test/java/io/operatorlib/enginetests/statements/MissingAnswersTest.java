@@ -8,13 +8,17 @@ import static io.operatorlib.enginetests.statements.Apps.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Pods;
 import io.operatorlib.Reconciler;
+import io.operatorlib.Resources;
+import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.statements.Apps.Call;
 import io.operatorlib.enginetests.statements.Apps.Spec;
 import io.operatorlib.enginetests.statements.Apps.Status;
@@ -22,6 +26,7 @@ import io.operatorlib.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +129,111 @@ class MissingAnswersTest {
         shards = List.of();
         apps.settle();
         assertThat(apps.has(V1PersistentVolumeClaim.class, "a-east")).isFalse();
+    }
+
+    private static Plan<Status> planServer(Observed<Spec, Status> seen) {
+        var pods = Apps.pods("server:" + seen.spec().text(), "Always");
+        readShards(seen).forEach(shard -> pods.getSpec().addVolumesItem(Pods.claimVolume(shard, "a-" + shard)));
+        var server = Resources.deployment(seen.childMeta("server"), Map.of("app", "a"), 1, pods);
+        var plan = plan();
+        for (String shard : readShards(seen)) {
+            plan = plan.apply(claim(seen, shard));
+        }
+        return plan.apply(Rollout.of(seen, server));
+    }
+
+    private V1Deployment getServer() {
+        return apps.cluster.get(V1Deployment.class, "a-server").orElseThrow();
+    }
+
+    @Test
+    void aRestartLeavesAWorkloadAloneAndAnEditChangesItOnce() {
+        apps.start(polling().reconcile(MissingAnswersTest::planServer));
+        apps.declare("a", "1");
+        long generation = getServer().getMetadata().getGeneration();
+
+        apps.start(polling().reconcile(MissingAnswersTest::planServer));
+        assertThat(getServer().getMetadata().getGeneration()).isEqualTo(generation);
+
+        apps.declare("a", "2");
+        assertThat(getServer().getMetadata().getGeneration()).isEqualTo(generation + 1);
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apply", "together", "patch", "delete"})
+    void aRestartChangesNoObject(String statement) {
+        Reconciler<Spec, Status> reconciler = seen -> {
+            String names = readShards(seen).toString();
+            var wanted = map(seen, "shards").putDataItem("names", names);
+            var existing = seen.owned(V1ConfigMap.class, "a-shards");
+            return switch (existing.isEmpty() ? "apply" : statement) {
+                case "together" ->
+                    plan().apply(map(seen, "other")).apply(wanted).together();
+                case "patch" -> plan().patch(existing.get(), Map.of("data", Map.of("names", names)));
+                case "delete" -> readShards(seen).isEmpty() ? plan().delete(existing.get()) : plan().apply(wanted);
+                default -> plan().apply(wanted);
+            };
+        };
+        apps.start(polling().reconcile(reconciler));
+        apps.declare("a", "");
+        var before = apps.cluster.get(V1ConfigMap.class, "a-shards").orElseThrow();
+
+        apps.start(polling().reconcile(reconciler));
+
+        assertThat(before.getData()).containsEntry("names", "[east]");
+        assertThat(apps.cluster.get(V1ConfigMap.class, "a-shards")).contains(before);
+    }
+
+    @Test
+    void anOutageTakesNoClaimFromAWorkloadUntilTheUserDeletesThat() {
+        apps.start(polling().reconcile(MissingAnswersTest::planServer));
+        apps.declare("a", "1");
+        apps.cluster.patch(
+                "/api/v1/namespaces/default/persistentvolumeclaims/a-east/status",
+                "{\"status\":{\"phase\":\"Bound\"}}");
+
+        down = true;
+        apps.settle();
+        assertThat(getServer().getSpec().getTemplate().getSpec().getVolumes()).hasSize(1);
+        assertThat(apps.reconciled("a"))
+                .contains("the pods keep the claim a-east until Poll Shards has an answer", "delete the Deployment");
+
+        apps.cluster.delete(V1Deployment.class, "a-server");
+        apps.settle();
+        assertThat(getServer().getSpec().getTemplate().getSpec().getVolumes()).isNullOrEmpty();
+    }
+
+    @Test
+    void anOutageTakesAClaimFromAWorkloadIfItHasNoVolumeYet() {
+        apps.start(polling().reconcile(MissingAnswersTest::planServer));
+        apps.declare("a", "1");
+
+        down = true;
+        apps.settle();
+
+        assertThat(getServer().getSpec().getTemplate().getSpec().getVolumes()).isNullOrEmpty();
+    }
+
+    @Test
+    void anEditReachesAWorkloadWhoseHealthCannotBePolled() {
+        apps.start(polling()
+                .reconcile(seen -> plan().apply(Apps.server(seen, seen.spec().text()))
+                        .condition(Condition.ready(!readShards(seen).isEmpty(), "Polled", ""))));
+        apps.declare("a", "broken");
+        down = true;
+        apps.settle();
+
+        apps.declare("a", "server");
+
+        assertThat(getServer()
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .get(0)
+                        .getImage())
+                .isEqualTo("server");
     }
 
     @Test

@@ -8,6 +8,8 @@ import static io.operatorlib.enginetests.statements.Apps.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.Condition;
+import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.Plan;
 import io.operatorlib.enginetests.statements.Apps.Call;
 import io.operatorlib.enginetests.statements.Apps.Status;
@@ -122,6 +124,34 @@ class ReportsTest {
         apps.declare("a", "report");
 
         assertReported("BackedUp", false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aResourceIsNotReadyWhileAJobOfItsPlanHasFailed(boolean ownsJobs) {
+        apps.start((ownsJobs ? Apps.controller() : Controller.of(Apps.APP))
+                .reconcile(seen -> plan().apply(
+                                Apps.plainJob(seen.childMeta("job"), seen.spec().text()))
+                        .condition(Condition.ready(true, "Imported", ""))));
+
+        apps.declare("a", "broken");
+        assertThat(apps.condition("a", "Ready")).startsWith("Unknown NotReconciled: Apply Job a-job: failed with");
+
+        apps.declare("a", "import");
+        assertThat(apps.condition("a", "Ready")).startsWith("True");
+    }
+
+    @Test
+    void aResourceIsReadyDespiteAFailedJobThatItsAuthorCallsHarmless() {
+        apps.start(
+                ControllerOptions.of(Apps.APP).readyDespite(failed -> failed.concerns("Job", "a-job")),
+                Apps.controller()
+                        .reconcile(seen -> plan().apply(Apps.job(seen, "broken"))
+                                .condition(Condition.ready(true, "Serving", ""))));
+
+        apps.declare("a", "");
+
+        assertThat(apps.condition("a", "Ready")).startsWith("True");
     }
 
     @ParameterizedTest

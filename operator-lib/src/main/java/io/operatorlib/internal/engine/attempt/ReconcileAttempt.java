@@ -9,6 +9,7 @@ import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class ReconcileAttempt {
     private final Map<ObjectRef, Optional<JsonObject>> written = new LinkedHashMap<>();
     private Optional<ObjectRef> unseen = Optional.empty();
     private Optional<StepRefusedException> refusedRotation = Optional.empty();
+    private final List<Failure> failedJobs = new ArrayList<>();
     private boolean generated;
     private boolean pruningPostponed;
     private State state = State.RUNNING;
@@ -223,6 +225,15 @@ public final class ReconcileAttempt {
         Optional<StepRefusedException> taken = refusedRotation;
         refusedRotation = Optional.empty();
         return taken;
+    }
+
+    /** Records a Job of the plan that has failed. That is no failure of the attempt, because a retry would change nothing. */
+    public synchronized void noteFailedJob(Failure why) {
+        failedJobs.add(why);
+    }
+
+    public synchronized List<Failure> failedJobs() {
+        return List.copyOf(failedJobs);
     }
 
     /** Records that the next plan has to decide on a child. */

@@ -8,6 +8,7 @@ import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.attempt.Failure;
+import io.operatorlib.internal.engine.attempt.MissingInput;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
@@ -65,7 +66,7 @@ public final class PlanExecutor<S, T> {
      * The end of a plan.
      *
      * @param waiting why the plan has stopped, if no step has failed
-     * @param awaitsAnswer whether it has stopped at a pruning or a deletion, only because a poll has no answer
+     * @param awaitsAnswer whether it has stopped at a step only because a poll has no answer
      * @param withheld the plan's conditions and Events that would tell of work which is not done
      * @param gone whether the last finalizer was removed, so that the resource no longer exists
      */
@@ -131,12 +132,9 @@ public final class PlanExecutor<S, T> {
         return chosen.equals(skippedCleanup);
     }
 
-    /**
-     * Carries out a plan; the result says how far it came.
-     *
-     * @param missingInput see {@link PlanRun#describeMissingInput}
-     */
-    public Executed execute(ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Optional<String> missingInput)
+    /** Carries out a plan; the result says how far it came. */
+    public Executed execute(
+            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, Optional<MissingInput> missingInput)
             throws InterruptedException {
         Meta resource = from.meta();
 

@@ -6,6 +6,7 @@ import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.ActionError;
+import io.operatorlib.internal.engine.attempt.MissingInput;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StepListener;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
@@ -39,7 +40,7 @@ final class PlanRun<S, T> {
     private final ReconcileAttempt attempt;
     private final Snapshot<S, T> from;
     private final Plan<T> plan;
-    private final Optional<String> missingInput;
+    private final Optional<MissingInput> missingInput;
     private final PlanTree tree;
     private final StepLog log = new StepLog();
     private final ConcurrentApplies group;
@@ -72,7 +73,7 @@ final class PlanRun<S, T> {
             ReconcileAttempt attempt,
             Snapshot<S, T> from,
             Plan<T> plan,
-            Optional<String> missingInput,
+            Optional<MissingInput> missingInput,
             Map<PlannedAction, List<Step.Remember>> unrecorded) {
         this.services = services;
         this.attempt = attempt;
@@ -102,7 +103,12 @@ final class PlanRun<S, T> {
 
     /** The end of a sentence such as "the finalizer stays", if the plan was made from a poll without an answer, or from an unreadable status. */
     Optional<String> describeMissingInput() {
-        return missingInput;
+        return missingInput.map(MissingInput::until);
+    }
+
+    /** Empty if the plan was made with all its input. */
+    Optional<MissingInputRule> missingInputRule() {
+        return missingInput.map(input -> new MissingInputRule(this, input));
     }
 
     PlanTree tree() {

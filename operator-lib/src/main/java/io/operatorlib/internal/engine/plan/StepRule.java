@@ -2,7 +2,6 @@ package io.operatorlib.internal.engine.plan;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
-import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.ObjectKind;
 import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -68,6 +67,11 @@ record StepRule<S, T>(PlanRun<S, T> run, Step step) {
      * @throws Exception if it fails, or if the engine holds it back
      */
     Result carryOut(StepName name) throws Exception {
+        Optional<String> obstacle = run.missingInputRule().flatMap(rule -> rule.findObstacle(step));
+        if (obstacle.isPresent()) {
+            run.log().noteAwaitedAnswer();
+            return new Result(StepState.SKIPPED, obstacle.get(), Hold.ALL);
+        }
         if (step instanceof Step.RollOut rollout) {
             return rollOut(rollout);
         }
@@ -91,31 +95,17 @@ record StepRule<S, T>(PlanRun<S, T> run, Step step) {
             remember(name, value);
             return Result.DONE;
         }
-        if (step instanceof Step.Delete delete
-                && holdsData(delete)
-                && run.describeMissingInput().isPresent()) {
-            run.log().noteAwaitedAnswer();
-            return new Result(
-                    StepState.SKIPPED,
-                    "the object stays" + run.describeMissingInput().get(),
-                    Hold.ALL);
-        }
         return step instanceof Step.Keep ? Result.DONE : write(name);
-    }
-
-    private boolean holdsData(Step.Delete delete) {
-        return run.objects().targets().kindOf(delete).filter(Pruner::losesData).isPresent();
     }
 
     /** Tells whether the step runs a Job that has failed. Such a step waits for a change, and is not retried. */
     boolean hasFailedJob() {
         Optional<KubernetesObject> object =
                 step instanceof Step.RollOut rollout ? Optional.of(rollout.workload()) : StepTargets.object(step);
-        return object.filter(V1Job.class::isInstance)
-                .map(this::locate)
-                .flatMap(job -> run.objects().caches().find(job.kind()).flatMap(cache -> cache.get(job.key())))
-                .filter(job -> job.hasContent()
-                        && WorkloadProgress.of("Job", job.json()).state() == WorkloadProgress.State.FAILED)
+        return object.map(this::locate)
+                .filter(target -> target.kind().equals(ChildRecords.JOBS))
+                .flatMap(job -> run.objects().live(run.attempt(), job))
+                .filter(job -> WorkloadProgress.of("Job", job).state() == WorkloadProgress.State.FAILED)
                 .isPresent();
     }
 

@@ -2,6 +2,7 @@ package io.operatorlib.internal.engine.plan;
 
 import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.Condition;
+import io.operatorlib.Outcome;
 import io.operatorlib.internal.engine.attempt.DeletionRefusedException;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.KindNotServedException;
@@ -33,6 +34,9 @@ import java.util.Optional;
  * and the condition counts unless one has failed.
  */
 final class TreeWalk<S, T> {
+    /** The reason under which the test of {@code readyDespite} sees a failed Job. */
+    private static final String JOB_FAILED = "JobFailed";
+
     private final PlanRun<S, T> run;
     private final StepLog log;
     /** False for a plan that was refused. */
@@ -101,7 +105,8 @@ final class TreeWalk<S, T> {
                             ? !before.hasFailed()
                             : before.open().isEmpty());
         } else if (step instanceof Step.Together group) {
-            if (hold != Hold.ALL) {
+            if (hold != Hold.ALL
+                    && run.missingInputRule().map(rule -> rule.admits(group)).orElse(true)) {
                 run.sendTogether(group);
             }
             for (Step member : group.applies()) {
@@ -142,6 +147,7 @@ final class TreeWalk<S, T> {
                 Result result = rule.carryOut(name);
                 if (result.state() == StepState.WAITING && rule.hasFailedJob()) {
                     noteOpen(name, result.state(), result.reason(), /* hasFailed= */ true);
+                    run.attempt().noteFailedJob(Failure.of(name, Outcome.Cause.OTHER, JOB_FAILED, result.reason()));
                 }
                 run.attempt()
                         .takeRefusedRotation()
@@ -223,7 +229,7 @@ final class TreeWalk<S, T> {
         if (result.hold() == Hold.NONE) {
             return;
         }
-        // a pruning or a deletion is left out for the sake of another step, or of a poll
+        // a step is left out for the sake of another step, or of a poll
         noteOpen(
                 name,
                 result.state(),

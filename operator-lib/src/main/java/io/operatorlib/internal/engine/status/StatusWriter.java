@@ -419,7 +419,7 @@ public final class StatusWriter<S, T> {
                 status.report(conceal(attempt, condition));
             }
         }
-        if (custom && !isSilent(plan) && outcome instanceof Outcome.Failed failed && !isHarmless(outcome)) {
+        if (custom && !isSilent(plan) && judgeForReady(attempt, outcome) instanceof Outcome.Failed failed) {
             status.doubtReady(failed);
         }
         return status.json();
@@ -477,7 +477,7 @@ public final class StatusWriter<S, T> {
         }
         if (custom) {
             document.doubtReady(
-                    isHarmless(outcome) ? new Outcome.Done() : outcome,
+                    judgeForReady(attempt, outcome),
                     () -> form.isOpen() ? rollouts.unfinished(attempt, Json.uid(object)) : Optional.empty());
         }
         if (!form.isOpen()) {
@@ -497,6 +497,20 @@ public final class StatusWriter<S, T> {
         } else {
             document.report(StatusDocument.reconciled(outcome));
         }
+    }
+
+    /** The outcome as it concerns {@code Ready}. A failed Job counts as a failed step, and a harmless failure as none. */
+    private Outcome judgeForReady(ReconcileAttempt attempt, Outcome outcome) {
+        if (outcome instanceof Outcome.Failed && !isHarmless(outcome)) {
+            return outcome;
+        }
+        for (Failure job : attempt.failedJobs()) {
+            Outcome failed = job.conceal(attempt.secrets()).toOutcome(scheduler.now(), 1);
+            if (!isHarmless(failed)) {
+                return failed;
+            }
+        }
+        return new Outcome.Done();
     }
 
     private boolean isHarmless(Outcome outcome) {

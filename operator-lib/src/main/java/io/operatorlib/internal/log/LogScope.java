@@ -10,12 +10,17 @@ import org.jspecify.annotations.Nullable;
 public final class LogScope implements AutoCloseable {
     private static final ThreadLocal<@Nullable UnaryOperator<String>> CONCEALER = new ThreadLocal<>();
 
-    private LogScope() {}
+    private final @Nullable UnaryOperator<String> outer;
 
-    /** Begins a scope. Scopes do not nest. */
+    private LogScope(@Nullable UnaryOperator<String> outer) {
+        this.outer = outer;
+    }
+
+    /** Begins a scope, in place of the present one until it is closed. A simulation calls a webhook in the thread of a reconcile. */
     public static LogScope open(UnaryOperator<String> concealer) {
+        var scope = new LogScope(CONCEALER.get());
         CONCEALER.set(concealer);
-        return new LogScope();
+        return scope;
     }
 
     static String conceal(String text) {
@@ -25,6 +30,10 @@ public final class LogScope implements AutoCloseable {
 
     @Override
     public void close() {
-        CONCEALER.remove();
+        if (outer == null) {
+            CONCEALER.remove();
+        } else {
+            CONCEALER.set(outer);
+        }
     }
 }

@@ -47,13 +47,18 @@ final class AdmissionLookups {
         this.client = new KubeClient(kube);
     }
 
-    /** The objects are read on first use, so a lookup that fails affects only the functions that need it. */
-    <S> AdmissionRequest<S> addTo(AdmissionRequest<S> request, WebhookSettings.Lookup<S, ?> lookup) {
-        return request.withLookup(lookup.selection(), Suppliers.memoize(() -> read(request, lookup)));
+    /**
+     * The objects are read on first use, so a lookup that fails affects only the functions that need it.
+     *
+     * @param secrets gets each Secret that is read
+     */
+    <S> AdmissionRequest<S> addTo(
+            AdmissionRequest<S> request, WebhookSettings.Lookup<S, ?> lookup, List<JsonObject> secrets) {
+        return request.withLookup(lookup.selection(), Suppliers.memoize(() -> read(request, lookup, secrets)));
     }
 
     private <S, O extends KubernetesObject> List<KubernetesObject> read(
-            AdmissionRequest<S> request, WebhookSettings.Lookup<S, O> lookup) {
+            AdmissionRequest<S> request, WebhookSettings.Lookup<S, O> lookup, List<JsonObject> secrets) {
         KindRef kind = KindRef.of(lookup.selection());
         var names = new TreeSet<>(lookup.names().apply(request));
         if (names.size() > MAX_NAMES) {
@@ -64,8 +69,12 @@ final class AdmissionLookups {
         for (String name : names) {
             var key = new ResourceKey(kind.namespaced() ? request.key().namespace() : "", name);
             try {
-                find(kind, key)
-                        .ifPresent(json -> found.add(ObjectCodec.decode(Codec.SHARED, lookup.selection(), json)));
+                find(kind, key).ifPresent(json -> {
+                    if (kind.group().isEmpty() && kind.kind().equals("Secret")) {
+                        secrets.add(json);
+                    }
+                    found.add(ObjectCodec.decode(Codec.SHARED, lookup.selection(), json));
+                });
             } catch (ApiException | KubeApi.NoReplyException | CodecException e) {
                 LOG.warn("an admission webhook could not read an object kind={} object={}", kind, key, e);
                 throw new FailedException("the webhook could not read the " + kind.kind() + " " + key

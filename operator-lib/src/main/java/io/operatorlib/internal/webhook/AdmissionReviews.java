@@ -20,7 +20,9 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.Nesting;
 import io.operatorlib.internal.json.SplitJson;
 import io.operatorlib.internal.json.TreeSize;
+import io.operatorlib.internal.log.LogScope;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.secrets.SecretValues;
 import io.operatorlib.spi.KubeApi;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -190,6 +192,7 @@ public final class AdmissionReviews {
                                 + " If this resource holds up that upgrade, apply the manifest of the previous release again, and then correct the resource");
     }
 
+    @SuppressWarnings("try") // the scope is only closed
     private <S> JsonObject call(AdmissionPhase phase, AdmissionWebhook<S> webhook, JsonObject request) {
         try {
             // an edit of the object cannot correct its status
@@ -201,9 +204,10 @@ public final class AdmissionReviews {
         } catch (CodecException e) {
             return denyAsUndecodable(request, e); // in both phases, because no schema refuses it
         }
+        var secrets = new ArrayList<JsonObject>();
         AdmissionRequest<S> typed;
         try {
-            typed = withLookups(webhook, typed(webhook.kind(), request));
+            typed = withLookups(webhook, typed(webhook.kind(), request), secrets);
         } catch (CodecException e) {
             // after the defaults the API server checks the schema of a custom kind, and reports all errors at once
             return phase == AdmissionPhase.DEFAULT && selectorOf(webhook).isEmpty()
@@ -215,12 +219,15 @@ public final class AdmissionReviews {
                     ? settingsOf(webhook).deletionValidator()
                     : settingsOf(webhook).validator();
             return phase == AdmissionPhase.DEFAULT
-                    ? mutate(webhook, typed, request)
+                    ? mutate(webhook, typed, request, secrets)
                     : response(request, result(validator.orElseThrow().apply(typed)));
         } catch (AdmissionLookups.FailedException e) {
             return deny(503, "ServiceUnavailable", String.valueOf(e.getMessage()));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
-            LOG.error("an admission function failed webhook={} object={}", phase.nameOf(webhook), typed.key(), e);
+            SecretValues values = SecretValues.ofAll(secrets);
+            try (var unused = LogScope.open(values::conceal)) {
+                LOG.error("an admission function failed webhook={} object={}", phase.nameOf(webhook), typed.key(), e);
+            }
             return deny(
                     500,
                     "InternalError",
@@ -233,9 +240,10 @@ public final class AdmissionReviews {
         return response(request, Verdict.allow().deny("spec", "cannot be decoded: " + why.getMessage() + advice));
     }
 
-    private <S> AdmissionRequest<S> withLookups(AdmissionWebhook<S> webhook, AdmissionRequest<S> request) {
+    private <S> AdmissionRequest<S> withLookups(
+            AdmissionWebhook<S> webhook, AdmissionRequest<S> request, List<JsonObject> secrets) {
         for (WebhookSettings.Lookup<S, ?> lookup : settingsOf(webhook).lookups()) {
-            request = lookups.orElseThrow().addTo(request, lookup);
+            request = lookups.orElseThrow().addTo(request, lookup, secrets);
         }
         return request;
     }
@@ -276,7 +284,7 @@ public final class AdmissionReviews {
                         : codec.decode(kind.spec(), Json.object(object, "spec"), "spec"));
     }
 
-    private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review) {
+    private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review, List<JsonObject> secrets) {
         JsonObject sent = subjectOf(review);
         var patch = new JsonArray();
         settingsOf(webhook).defaulter().ifPresent(defaulter -> {
@@ -295,7 +303,7 @@ public final class AdmissionReviews {
         });
         settingsOf(webhook).labeler().ifPresent(labeler -> {
             AdmissionRequest<S> defaulted =
-                    patch.isEmpty() ? request : withLookups(webhook, typed(webhook.kind(), review));
+                    patch.isEmpty() ? request : withLookups(webhook, typed(webhook.kind(), review), secrets);
             JsonObject before = Json.object(sent, "metadata", "labels");
             JsonObject after = before.deepCopy();
             new TreeMap<>(result(labeler.apply(defaulted))).forEach(after::addProperty);

@@ -21,15 +21,21 @@ import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Selection;
+import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.enginetests.statements.Apps.Spec;
 import io.operatorlib.enginetests.statements.Apps.Status;
+import io.operatorlib.internal.webhook.AdmissionPhase;
+import io.operatorlib.internal.webhook.AdmissionReviews;
+import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.spi.Tracing;
+import io.operatorlib.testing.apiserver.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -324,6 +330,24 @@ class ConcealedSecretsTest {
 
         assertThat(apps.get("a")).isEqualTo(before);
         assertNowhere(PASSWORD);
+    }
+
+    @Test
+    void anAdmissionFunctionThatThrowsDoesNotLogASecretThatItHasLookedUp() {
+        var webhook = AdmissionWebhook.of(APP)
+                .looksUp(V1Secret.class, any -> Set.of("admin"))
+                .validates(request -> refuse(read(request.lookedUp(V1Secret.class).get(0), "password")));
+        var reviews = new AdmissionReviews(
+                new AdmissionRules("apps", List.of(webhook), List.of(), Map.of()),
+                apps.cluster.server().as(Caller.ADMIN));
+
+        String answer = reviews.answer(AdmissionPhase.VALIDATE, """
+                {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {"uid": "u", "operation": "CREATE",
+                 "kind": {"group": "rules.example.com", "version": "v1", "kind": "App"}, "namespace": "default",
+                 "object": {"metadata": {"name": "a"}, "spec": {"text": ""}}}}""");
+
+        assertThat(answer).contains("InternalError").doesNotContain(PASSWORD);
+        assertThat(readLog()).contains("refused ***").doesNotContain(PASSWORD);
     }
 
     @Test

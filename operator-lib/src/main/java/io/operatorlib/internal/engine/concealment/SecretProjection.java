@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.cache.Projection;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.secrets.SecretValues;
 import java.util.Set;
 
 /** An author's projection of Secrets. Only here is the whole Secret at hand, so only here can its values be recognized. */

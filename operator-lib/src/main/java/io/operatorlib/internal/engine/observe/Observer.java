@@ -26,7 +26,7 @@ import io.operatorlib.internal.declarations.Lookup;
 import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
-import io.operatorlib.internal.engine.concealment.SecretValues;
+import io.operatorlib.internal.secrets.SecretValues;
 import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.places.ExtraMemory;
 import io.operatorlib.internal.json.Codec;

@@ -1,6 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.engine.concealment.SecretValues;
+import io.operatorlib.internal.secrets.SecretValues;
 import io.operatorlib.internal.json.CodecException;
 import org.jspecify.annotations.Nullable;
 

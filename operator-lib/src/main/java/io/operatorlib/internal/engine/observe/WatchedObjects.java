@@ -12,7 +12,6 @@ import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.engine.caches.Caches;
 import io.operatorlib.internal.engine.caches.Contents;
 import io.operatorlib.internal.engine.caches.Interest;
-import io.operatorlib.internal.engine.concealment.SecretValues;
 import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.observe.UnreadableObject.Sign;
 import io.operatorlib.internal.json.CodecException;
@@ -209,7 +208,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
             before = unreadable.remove(key);
         } catch (UndecodableException e) {
             StoredObject after = Objects.requireNonNull(change.after());
-            UndecodableException problem = e.conceal(SecretValues.of(selector, after));
+            UndecodableException problem = e.conceal(SeenSecrets.findValues(selector, after));
             LOG.error("a watched object cannot be decoded problem=\"{}\"", problem.getMessage());
             before = unreadable.put(key, new UnreadableObject(after, problem, mapped()));
         }

@@ -1,10 +1,8 @@
-package io.operatorlib.internal.engine.concealment;
+package io.operatorlib.internal.secrets;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.internal.cache.StoredObject;
-import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.fields.FieldTakeover;
 import io.operatorlib.internal.json.Json;
 import java.net.URLEncoder;
@@ -75,15 +73,15 @@ public record SecretValues(Set<String> texts) {
         return new SecretValues(texts);
     }
 
-    /** The values in what the cache of a selector keeps of an object; none if that is no Secret. */
-    public static SecretValues of(WatchSelector selector, StoredObject object) {
-        return SeenSecrets.isSecret(selector.kind()) && selector.seenAs() == JsonObject.class
-                ? of(object.remains())
-                : new SecretValues(object.confidential());
+    /** The values of several Secrets together. */
+    public static SecretValues ofAll(List<JsonObject> secrets) {
+        var texts = new HashSet<String>();
+        secrets.forEach(secret -> texts.addAll(of(secret).texts()));
+        return new SecretValues(texts);
     }
 
     /** A value that is known to be a password, whatever its key. */
-    static SecretValues ofPassword(String password) {
+    public static SecretValues ofPassword(String password) {
         var texts = new HashSet<String>();
         collect("", password, /* isPassword= */ true, texts);
         return new SecretValues(texts);
@@ -139,12 +137,12 @@ public record SecretValues(Set<String> texts) {
     }
 
     /** Marks where a message has a text, also as a request would have encoded it: in a URL, in JSON, in SQL or in Base64. */
-    static void mark(String text, String message, BitSet found) {
+    public static void mark(String text, String message, BitSet found) {
         if (text.length() > message.length()) {
             return; // no encoding makes it shorter
         }
         markExactly(text, message, found);
-        markExactly(Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)), message, found);
+        markInBase64(text, message, found);
         if (!text.chars().allMatch(each -> each < 0x80 && Character.isLetterOrDigit(each))) {
             String inForm = URLEncoder.encode(text, StandardCharsets.UTF_8);
             String inJson = new JsonPrimitive(text).toString();
@@ -157,6 +155,61 @@ public record SecretValues(Set<String> texts) {
                             text.replace("'", "''"))
                     .forEach(encoded -> markExactly(encoded, message, found));
         }
+    }
+
+    /**
+     * Marks each word of Base64 that encodes the text, alone or within a longer text such as {@code user:password}. Base64 encodes three
+     * bytes at a time, so the text has three forms, depending on the number of bytes before it. The characters at both ends of a form also
+     * have bits of the neighbouring bytes, so they are left out of the search.
+     */
+    private static void markInBase64(String text, String message, BitSet found) {
+        if (findLongestBase64(message) < text.length()) {
+            return; // as for most messages, which consist of short words
+        }
+        for (int before = 0; before < 3; before++) {
+            byte[] shifted = (" ".repeat(before) + text).getBytes(StandardCharsets.UTF_8);
+            String form = Base64.getEncoder()
+                    .encodeToString(shifted)
+                    .substring((before * 8 + 5) / 6, shifted.length * 8 / 6);
+            markWordsWith(form, message, found);
+            markWordsWith(form.replace('+', '-').replace('/', '_'), message, found); // the alphabet for URLs
+        }
+    }
+
+    private static int findLongestBase64(String message) {
+        int longest = 0;
+        int length = 0;
+        for (int at = 0; at < message.length(); at++) {
+            length = isBase64(message, at) ? length + 1 : 0;
+            longest = Math.max(longest, length);
+        }
+        return longest;
+    }
+
+    private static void markWordsWith(String form, String message, BitSet found) {
+        int start = message.indexOf(form);
+        while (start >= 0) {
+            int end = start + form.length();
+            while (isBase64(message, start - 1)) {
+                start--;
+            }
+            while (isBase64(message, end)) {
+                end++;
+            }
+            while (message.startsWith("=", end)) {
+                end++;
+            }
+            found.set(start, end);
+            start = message.indexOf(form, end);
+        }
+    }
+
+    private static boolean isBase64(String message, int index) {
+        if (index < 0 || index >= message.length()) {
+            return false;
+        }
+        char each = message.charAt(index);
+        return each < 0x80 && (Character.isLetterOrDigit(each) || "+/-_".indexOf(each) >= 0);
     }
 
     /** A short text counts only as a whole word, so the password {@code admin} leaves "administrator" readable. */
@@ -174,7 +227,7 @@ public record SecretValues(Set<String> texts) {
     }
 
     /** All places are marked before any is replaced, so the result does not depend on the order of values that overlap. */
-    static String mask(String message, BitSet found) {
+    public static String mask(String message, BitSet found) {
         if (found.isEmpty()) {
             return message;
         }

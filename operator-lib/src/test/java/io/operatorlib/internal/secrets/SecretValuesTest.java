@@ -1,12 +1,16 @@
-package io.operatorlib.internal.engine.concealment;
+package io.operatorlib.internal.secrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretValuesTest {
     private static SecretValues of(String key, String value) {
@@ -38,6 +42,30 @@ class SecretValuesTest {
             """)
     void aValueIsConcealedUnlessItIsShortOrPublic(String key, String value, String message, String shown) {
         assertThat(of(key, value).conceal(message)).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"h4x0", "admin", "sésame", "correct-horse-battery", "???>>>???"})
+    void theBase64OfATextWithTheValueIsConcealedAsAWhole(String password) {
+        SecretValues values = of("password", password);
+        for (String before : List.of("", "u:", "me:", "bob:")) {
+            for (String after : List.of("", "@", "@d", "@db")) {
+                byte[] login = (before + password + after).getBytes(StandardCharsets.UTF_8);
+                for (var encoder : List.of(Base64.getEncoder(), Base64.getUrlEncoder())) {
+                    assertThat(values.conceal("401 for Basic " + encoder.encodeToString(login) + ", twice"))
+                            .isEqualTo("401 for Basic ***, twice");
+                }
+            }
+        }
+    }
+
+    @Test
+    void theBase64OfAnotherPasswordOrOfAPublicValueStays() {
+        String header = "Basic c2hvcC1hZG1pbjpodW50ZXIy"; // shop-admin:hunter2
+
+        assertThat(of("password", "hunter2").conceal(header)).isEqualTo("Basic ***");
+        assertThat(of("password", "hunter3").conceal(header)).isEqualTo(header);
+        assertThat(of("username", "shop-admin").conceal(header)).isEqualTo(header);
     }
 
     @Test

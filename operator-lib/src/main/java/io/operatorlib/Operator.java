@@ -110,7 +110,7 @@ public final class Operator {
      *
      * <p>While the API server forbids watching one of them, for example because it was deleted with its Role, its resources wait, and the
      * operator keeps working in the others. If a resource may depend on an object of that namespace, the library postpones the steps of its
-     * plan that prune, remember or release. An operator that may watch none of its namespaces is not ready.
+     * plan that prune or remember, and the end of its cleanup. An operator that may watch none of its namespaces is not ready.
      */
     public Operator namespaces(List<String> names) {
         names.forEach(name -> Names.requireLabelOrEmpty("a namespace", name));
@@ -235,11 +235,11 @@ public final class Operator {
      *
      * <ul>
      *   <li>{@code --image IMAGE}: required, unless the {@link Installation} has one
-     *   <li>{@code --namespace NAME}: an existing namespace to run in; by default a new one with the operator's name
+     *   <li>{@code --namespace NAME}: an existing namespace to run in; by default a new one with the operator's name, which is deleted with the manifest
      *   <li>{@code --watch NAME,NAME}: the only namespaces to watch; by default the {@link #namespaces}
      *   <li>{@code --replicas NUMBER}: by default two with {@link #leaderElection}, else one
      *   <li>{@code --env NAME=VALUE}: an environment variable; can be repeated
-     *   <li>{@code --skip-crds}: leaves the CRDs out in that case too
+     *   <li>{@code --skip-crds}: leaves the CRDs out of the input of an OLM bundle too
      * </ul>
      *
      * @throws IllegalArgumentException if an option is unknown, or its value cannot be used

@@ -138,7 +138,7 @@ public final class ExternalKind<D> {
      *
      * <p>A resource has room for about 3,000 records, and a plan with more fails with {@code TooManyObjects} before it creates anything. From about 600
      * records on, or with a plain status, {@code kubectl replace} erases them, and the operator records the listed objects again. An object that is lost at
-     * that time returns empty. With a library before 0.5.0, the records stay and protect nothing.
+     * that time returns empty.
      */
     public ExternalKind<D> holdsData() {
         return new ExternalKind<>(name, type, comparison, Content.DATA, id, continuesAfterRefusal);
@@ -160,7 +160,7 @@ public final class ExternalKind<D> {
      * until a user accepts the new object. A restore from a dump usually changes the ID too, so the user has to confirm it in the same way.
      *
      * <p>A resource that has no ID of an object yet adopts the present one. An ID takes a second record, so a resource has room for about 1,400
-     * such objects, and a plan with more fails only after their creation. The library 0.5.0 drops the IDs when it prunes, and still notices a missing object.
+     * such objects, and a plan with more fails only after their creation.
      *
      * @param function a pure function of a listed value. IDs are compared by their {@code toString()}. Null means that the ID is not known yet
      * @throws IllegalStateException if {@link #holdsData} has not been called
@@ -204,7 +204,8 @@ public final class ExternalKind<D> {
      * The resource's object with this name, as it was last listed; empty if it does not exist.
      *
      * <p>It is also empty while the listing fails. The library then leaves the fields of the status as they are, stops the plan at the
-     * first step of this kind, and holds cleanups back. So put a child that needs the object, and its pruning, after the object's own step.
+     * first step of this kind, and holds back cleanups and pruning, as for any {@linkplain Observed#externalState unknown state}. Put a
+     * child that needs the object after the object's own step.
      */
     public Optional<D> find(Observed<?, ?> seen, String objectName) {
         return Listing.of(seen, this).map(listing -> listing.get(objectName)).map(type::cast);

@@ -168,9 +168,8 @@ public record SecretValues(Set<String> texts) {
         }
         for (int before = 0; before < 3; before++) {
             byte[] shifted = (" ".repeat(before) + text).getBytes(StandardCharsets.UTF_8);
-            String form = Base64.getEncoder()
-                    .encodeToString(shifted)
-                    .substring((before * 8 + 5) / 6, shifted.length * 8 / 6);
+            String form =
+                    Base64.getEncoder().encodeToString(shifted).substring((before * 8 + 5) / 6, shifted.length * 8 / 6);
             markWordsWith(form, message, found);
             markWordsWith(form.replace('+', '-').replace('/', '_'), message, found); // the alphabet for URLs
         }

@@ -284,7 +284,8 @@ public final class AdmissionReviews {
                         : codec.decode(kind.spec(), Json.object(object, "spec"), "spec"));
     }
 
-    private <S> JsonObject mutate(AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review, List<JsonObject> secrets) {
+    private <S> JsonObject mutate(
+            AdmissionWebhook<S> webhook, AdmissionRequest<S> request, JsonObject review, List<JsonObject> secrets) {
         JsonObject sent = subjectOf(review);
         var patch = new JsonArray();
         settingsOf(webhook).defaulter().ifPresent(defaulter -> {

@@ -336,7 +336,8 @@ class ConcealedSecretsTest {
     void anAdmissionFunctionThatThrowsDoesNotLogASecretThatItHasLookedUp() {
         var webhook = AdmissionWebhook.of(APP)
                 .looksUp(V1Secret.class, any -> Set.of("admin"))
-                .validates(request -> refuse(read(request.lookedUp(V1Secret.class).get(0), "password")));
+                .validates(
+                        request -> refuse(read(request.lookedUp(V1Secret.class).get(0), "password")));
         var reviews = new AdmissionReviews(
                 new AdmissionRules("apps", List.of(webhook), List.of(), Map.of()),
                 apps.cluster.server().as(Caller.ADMIN));

@@ -1,7 +1,7 @@
 package io.operatorlib.internal.engine.observe;
 
-import io.operatorlib.internal.secrets.SecretValues;
 import io.operatorlib.internal.json.CodecException;
+import io.operatorlib.internal.secrets.SecretValues;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -112,22 +112,10 @@ public final class ContinuousBackup {
         }
         var pod = UploaderPod.findNewest(seen).filter(uploader::describes);
         boolean answers = pod.flatMap(any -> UploaderState.find(seen, any)).isPresent();
-        var reported = report.reportUploader(pod, since);
-        return copyReports(reported)
+        // in a part of its own, what is known of the snapshots is reported even if the uploader is refused
+        return Plan.<BackupStatus>withoutStatus()
                 .independently(answers ? steps : steps.requeueAfter(AGAIN))
-                .and(reported);
-    }
-
-    /** What is known of the snapshots holds even if the uploader is refused, so it also stands before the uploader's steps. */
-    private static Plan<BackupStatus> copyReports(Plan<BackupStatus> reported) {
-        var copy = Plan.<BackupStatus>withoutStatus();
-        for (var condition : reported.conditions()) {
-            copy = copy.condition(condition);
-        }
-        for (var event : reported.events()) {
-            copy = event.warning() ? copy : copy.event(event.reason(), event.message());
-        }
-        return copy;
+                .independently(report.reportUploader(pod, since));
     }
 
     private boolean isClaimShared() {

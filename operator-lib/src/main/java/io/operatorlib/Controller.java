@@ -362,19 +362,25 @@ public final class Controller<S, T> {
      * the foreground. Kubernetes then deletes other children, such as a Deployment, without waiting for the cleanup.
      */
     public Controller<S, T> cleanup(String finalizer, Reconciler<S, T> function) {
-        return cleanup(finalizer, resource -> true, function);
+        var cleanup =
+                new DeclaredCleanup<S, T>(finalizer, seen -> true, Objects.requireNonNull(function), /* last= */ false);
+        return new Controller<>(declared.addCleanup(cleanup));
     }
 
     /**
      * As {@link #cleanup(String, Reconciler)}, for a cleanup that only some resources need. The others have no finalizer, so users can
      * delete them while the operator is away.
      *
-     * @param needed a pure function. If it turns false before the deletion, the finalizer is removed without a cleanup
+     * @param needed a pure function. While it is false, the finalizer is removed without a cleanup, also if the resource is being deleted already
      */
     public Controller<S, T> cleanup(String finalizer, Predicate<Resource<S, T>> needed, Reconciler<S, T> function) {
         Objects.requireNonNull(needed);
+        Objects.requireNonNull(function);
         var cleanup = new DeclaredCleanup<S, T>(
-                finalizer, seen -> needed.test(seen.resource()), Objects.requireNonNull(function), /* last= */ false);
+                finalizer,
+                seen -> needed.test(seen.resource()),
+                seen -> needed.test(seen.resource()) ? function.reconcile(seen) : Plan.withoutStatus(),
+                /* last= */ false);
         return new Controller<>(declared.addCleanup(cleanup));
     }
 

@@ -72,7 +72,7 @@ final class PlanExamples {
     static Controller<SiteSpec, SiteStatus> withRenamedFinalizer(Controller<SiteSpec, SiteStatus> controller) {
         return controller
                 .cleanup("example.com/dns-record", SiteOperator::unregister)
-                .cleanup("example.com/finalizer", site -> false, SiteOperator::unregister);
+                .cleanup("example.com/finalizer", site -> site.meta().deleting(), SiteOperator::unregister);
     }
     // endregion
 }

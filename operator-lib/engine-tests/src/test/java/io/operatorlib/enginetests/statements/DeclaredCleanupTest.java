@@ -185,6 +185,20 @@ class DeclaredCleanupTest {
     }
 
     @Test
+    void aCleanupThatIsTurnedOffRightBeforeTheDeletionDoesNotRun() {
+        apps.start(controller()
+                .reconcile(DeclaredCleanupTest::serve)
+                .cleanup(FINALIZER, app -> app.spec().text().equals("drop"), seen -> plan().run(new Call("drop"))));
+        apps.declare("a", "drop");
+
+        apps.cluster.edit(Apps.APP, "a", before -> new Spec("keep"));
+        apps.delete("a");
+
+        assertThat(apps.calls).isEmpty();
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
     void nothingIsPlannedWhileOnlyAnotherFinalizerKeepsTheResource() {
         apps.start(seen -> plan().run(new Call("deleting " + seen.deleting())));
         apps.declare("a", "");

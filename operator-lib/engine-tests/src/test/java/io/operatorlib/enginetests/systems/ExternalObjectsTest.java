@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
+import io.operatorlib.ControllerOptions;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Meta;
 import io.operatorlib.Operator;
@@ -43,6 +45,26 @@ class ExternalObjectsTest {
     @AfterEach
     void close() {
         broker.close();
+    }
+
+    @Test
+    void aFailedListingPrunesNoChildEvenIfTheControllerExpectsFailedPolls() {
+        broker.extension =
+                operator -> operator.options(ControllerOptions.of(TENANT).expectsFailedPolls());
+        broker.declarations = controller -> controller.owns(V1ConfigMap.class);
+        broker.reconciler = seen -> Broker.USER
+                .find(seen, "a")
+                .map(user -> Plan.<Status>withoutStatus().apply(new V1ConfigMap().metadata(seen.childMeta("user"))))
+                .orElse(Plan.withoutStatus())
+                .prune()
+                .apply(Broker.USER, "a", new Broker.User(true));
+        broker.start();
+        broker.declare("a", 1);
+
+        broker.usersAnswer = false;
+        broker.sim.pass(Duration.ofMinutes(10));
+
+        assertThat(broker.cluster.get(V1ConfigMap.class, "a-user")).isPresent();
     }
 
     @Test

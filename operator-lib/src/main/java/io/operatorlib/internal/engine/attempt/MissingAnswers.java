@@ -12,8 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Finds the polls whose answer an observation lacks. A plan that was made without them may have left work undone. */
-public record MissingAnswers(List<Class<?>> states) {
+/**
+ * Finds the polls whose answer an observation lacks. A plan that was made without them may have left work undone.
+ *
+ * @param listings those of the states that list external objects
+ */
+public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
     /** The reason of {@code Reconciled} after a poll has failed. */
     public static final String FAILED = "PollFailed";
 
@@ -21,11 +25,14 @@ public record MissingAnswers(List<Class<?>> states) {
     public static final String PENDING = "PollPending";
 
     /** For a controller whose plans count without any answer. */
-    public static final MissingAnswers IGNORED = new MissingAnswers(List.of());
+    public static final MissingAnswers IGNORED = new MissingAnswers(List.of(), List.of());
 
     public static MissingAnswers of(Declarations<?, ?> controller) {
         return new MissingAnswers(
-                controller.polls().stream().<Class<?>>map(DeclaredPoll::type).toList());
+                controller.polls().stream().<Class<?>>map(DeclaredPoll::type).toList(),
+                controller.externalKinds().stream()
+                        .<Class<?>>map(DeclaredPoll::type)
+                        .toList());
     }
 
     public Optional<Failure> findFailed(Observed<?, ?> seen) {
@@ -39,11 +46,16 @@ public record MissingAnswers(List<Class<?>> states) {
     /**
      * Finds a poll without an answer among those that a function has read.
      *
-     * @param failureIsAnswer whether the controller expects polls to fail
+     * @param failureIsAnswer whether the controller expects polls to fail. A failed listing is never an answer
      */
     public Optional<Failure> findAmong(Set<Class<?>> read, Observed<?, ?> seen, boolean failureIsAnswer) {
-        var own = new MissingAnswers(states.stream().filter(read::contains).toList());
-        return own.findFailed(seen).filter(any -> !failureIsAnswer).or(() -> own.findPending(seen));
+        return keepOnly(failureIsAnswer ? listings : states, read)
+                .findFailed(seen)
+                .or(() -> keepOnly(states, read).findPending(seen));
+    }
+
+    private MissingAnswers keepOnly(List<Class<?>> some, Set<Class<?>> read) {
+        return new MissingAnswers(some.stream().filter(read::contains).toList(), listings);
     }
 
     private Optional<Failure> find(Observed<?, ?> seen, Predicate<Polled> test, String reason) {

@@ -31,7 +31,7 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
         return new MissingAnswers(
                 controller.polls().stream().<Class<?>>map(DeclaredPoll::type).toList(),
                 controller.externalKinds().stream()
-                        .<Class<?>>map(DeclaredPoll::type)
+                        .<Class<?>>map(listing -> listing.kind().type())
                         .toList());
     }
 

@@ -18,6 +18,8 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
+import io.operatorlib.internal.engine.write.Owners;
+import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
@@ -151,13 +153,55 @@ interface CascadeCases {
 
     @ParameterizedTest
     @EnumSource(names = {"FOREGROUND", "ORPHAN"})
-    default void theyStayIfNoOperatorHasSeenHowTheyLostTheirOwner(DeletionPropagation propagation) {
+    default void theyAreSavedAndStayIfNoOperatorHasSeenHowTheyLostTheirOwner(DeletionPropagation propagation) {
+        deleteUnseen(propagation);
+        endCleanup();
+
+        shop().pass(Duration.ofSeconds(2));
+        assertThat(findUsable()).hasSize(3).allSatisfy(child -> {
+            assertThat(Owners.references(child)).isEmpty();
+            assertThat(CleanupHold.of(child)).isPresent();
+        });
+    }
+
+    private void deleteUnseen(DeletionPropagation propagation) {
         start();
         declare("");
         shop().stop();
-
         delete(propagation);
         start();
+        awaitCleanupWith(3);
+    }
+
+    @Test
+    default void aRepeatedDeletionTellsThatTheyAreOrphans() {
+        deleteUnseen(DeletionPropagation.ORPHAN);
+
+        delete(DeletionPropagation.ORPHAN);
+        awaitCleanupWith(0);
+        endCleanup();
+
+        assertKeptWithoutOwners(3);
+    }
+
+    @Test
+    default void aRepeatedDeletionTellsThatTheyGo() {
+        deleteUnseen(DeletionPropagation.FOREGROUND);
+
+        delete(DeletionPropagation.FOREGROUND);
+        endCleanup();
+
+        shop().await("the children are collected", () -> findUsable().isEmpty());
+    }
+
+    @Test
+    default void orphansStayEvenIfTheDeletionBeganInTheForeground() {
+        start();
+        declare("");
+        delete(DeletionPropagation.FOREGROUND);
+        awaitCleanupWith(3);
+
+        delete(DeletionPropagation.ORPHAN);
         endCleanup();
 
         assertKeptWithoutOwners(3);

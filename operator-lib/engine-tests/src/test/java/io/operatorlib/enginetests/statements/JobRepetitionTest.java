@@ -207,4 +207,17 @@ class JobRepetitionTest {
         assertThat(apps.countJobs()).isEqualTo(2);
         assertThat(apps.reconciled("a")).startsWith("True");
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPlainJobThatIsLeftOutAfterItsSuccessGetsItsRecordAndItsTtl(boolean expires) {
+        apps.start(
+                seen -> seesSuccess(seen) ? plan() : plan().apply(expires ? buildExpiringJob(seen) : buildJob(seen)));
+        apps.declare("a", "import");
+        assertThat(readTtl()).isEqualTo(expires ? 3600 : -1);
+
+        deleteJob();
+
+        assertThat(apps.countJobs()).isOne();
+    }
 }

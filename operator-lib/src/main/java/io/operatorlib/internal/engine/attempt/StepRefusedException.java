@@ -29,7 +29,7 @@ public final class StepRefusedException extends RuntimeException {
     /** A generated Secret is being deleted. Later steps wait too, or they would start pods with its former values. */
     public static final String SECRET_TERMINATING = "SecretTerminating";
 
-    /** An external object that may have had data no longer exists. */
+    /** An external object that may have had data no longer exists, or a claim that a Job may have filled. */
     public static final String OBJECT_LOST = "ObjectLost";
     /** An external object that may have data is not in the plan, and the resource has never applied it. */
     public static final String OBJECT_UNKNOWN = "ObjectUnknown";
@@ -51,7 +51,7 @@ public final class StepRefusedException extends RuntimeException {
     /** The resource was restored or copied from another namespace, and nothing tells which. */
     public static final String MOVED = "NamespaceChanged";
 
-    /** The resource has the remembered values of an earlier one with its name, and nothing tells whether it also has that one's data. */
+    /** The resource meets the remembered values or the held children of an earlier one, and nothing tells whether it continues with that one's data. */
     public static final String RECREATED = "Recreated";
 
     /** The step would give a new child to a resource that is being deleted. */

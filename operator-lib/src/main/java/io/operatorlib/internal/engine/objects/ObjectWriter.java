@@ -154,6 +154,7 @@ public final class ObjectWriter {
         try {
             writer.complete(attempt, object, desired.target(), desired.json(), live);
             if (live.isPresent()) {
+                LeftChildren.check(desired.target(), live.get(), from);
                 if (staysOrphan(desired.target(), live.get(), from)) {
                     Json.object(desired.json(), "metadata").remove("ownerReferences");
                 }

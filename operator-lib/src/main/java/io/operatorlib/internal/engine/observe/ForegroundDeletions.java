@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import com.google.gson.JsonElement;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.Change;
 import io.operatorlib.internal.cache.StoredObject;
@@ -12,27 +13,37 @@ import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells which resources are deleted in the foreground, so that their cleanups still see the children with a {@link CleanupHold}.
+ * Tells why a child with a {@link CleanupHold} has lost its reference to a deleted resource. After a deletion in the foreground the cleanup must
+ * still see the child, and after {@code --cascade=orphan} the child must stay.
  *
- * <p><b>Flow.</b> The finalizer {@code foregroundDeletion} may be gone after milliseconds, so it is noted as the watch shows it. The cleanup's first
- * plan then stores the fact on the resource.
+ * <p><b>Flow.</b> The finalizers {@code foregroundDeletion} and {@code orphan} may be gone after milliseconds, so the last one that the watch shows is
+ * noted. The cleanup's next plan then stores a deletion in the foreground on the resource, or releases the orphans.
  *
- * <p><b>Limits.</b> Kubernetes leaves no trace of how a resource was deleted. If no operator has seen that finalizer, the children look like those of
- * {@code --cascade=orphan}, and stay.
+ * <p><b>Limits.</b> Kubernetes leaves no trace of how a resource was deleted. If no operator has seen either finalizer, both must be assumed: the
+ * cleanup sees the children, and they stay.
  */
 public final class ForegroundDeletions {
     /** Kubernetes keeps this finalizer on a resource until the children that block its deletion are gone. */
     public static final String FINALIZER = "foregroundDeletion";
 
+    /** What a deletion means for a held child that has lost its reference to the resource. */
+    public enum Cascade {
+        FOREGROUND,
+        ORPHAN,
+        /** Also for a deletion in the background, which removes no reference. */
+        UNKNOWN
+    }
+
     private final List<String> finalizers;
     private final List<Declarations<?, ?>> controllers;
     private final List<String> allFinalizers;
-    private final Set<String> uids = ConcurrentHashMap.newKeySet();
+    private final Map<String, Cascade> byUid = new ConcurrentHashMap<>();
 
     /** @param controllers all of the operator's controllers for the kind */
     ForegroundDeletions(Declarations<?, ?> controller, List<Declarations<?, ?>> controllers) {
@@ -73,10 +84,10 @@ public final class ForegroundDeletions {
         StoredObject before = change.before();
         StoredObject after = change.after();
         if (before != null && (after == null || !after.uid().equals(before.uid()))) {
-            uids.remove(before.uid());
+            byUid.remove(before.uid());
         }
-        if (after != null && mayHold(after) && awaitsChildren(after)) {
-            uids.add(after.uid());
+        if (after != null && mayHold(after)) {
+            readFinalizers(after).ifPresent(cascade -> byUid.put(after.uid(), cascade));
         }
     }
 
@@ -84,24 +95,31 @@ public final class ForegroundDeletions {
         return resource.deleting() && !finalizers.isEmpty() && !resource.broken();
     }
 
-    private static boolean awaitsChildren(StoredObject resource) {
-        return Json.list(resource.json(), "metadata", "finalizers").stream()
-                .anyMatch(name -> name.getAsString().equals(FINALIZER));
+    private static Optional<Cascade> readFinalizers(StoredObject resource) {
+        List<String> names = Json.list(resource.json(), "metadata", "finalizers").stream()
+                .map(JsonElement::getAsString)
+                .toList();
+        return names.contains("orphan")
+                ? Optional.of(Cascade.ORPHAN)
+                : Optional.of(Cascade.FOREGROUND).filter(any -> names.contains(FINALIZER));
     }
 
-    public boolean include(StoredObject resource) {
-        return mayHold(resource)
-                && (uids.contains(resource.uid())
-                        || awaitsChildren(resource)
-                        || RememberedValues.of(resource.json())
-                                .get(CleanupHold.FOREGROUND)
-                                .filter(resource.uid()::equals)
-                                .isPresent());
+    public Cascade findCascade(StoredObject resource) {
+        if (!mayHold(resource)) {
+            return Cascade.UNKNOWN;
+        }
+        return Optional.ofNullable(byUid.get(resource.uid()))
+                .or(() -> readFinalizers(resource))
+                .or(() -> RememberedValues.of(resource.json())
+                        .get(CleanupHold.FOREGROUND)
+                        .filter(resource.uid()::equals)
+                        .map(any -> Cascade.FOREGROUND))
+                .orElse(Cascade.UNKNOWN);
     }
 
-    /** Adds the held children from which the garbage collector has removed the reference to a resource that is deleted in the foreground. */
+    /** Adds the held children that have lost their reference to a deleted resource, unless they are known to be orphans. */
     List<StoredObject> addTo(List<StoredObject> children, Caches.KindCache cache, StoredObject resource) {
-        if (!include(resource)) {
+        if (!mayHold(resource) || findCascade(resource) == Cascade.ORPHAN) {
             return children;
         }
         var all = new TreeMap<ResourceKey, StoredObject>();

@@ -9,8 +9,11 @@ import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.objects.LeftChildren;
 import io.operatorlib.internal.engine.observe.ForegroundDeletions;
+import io.operatorlib.internal.engine.observe.ForegroundDeletions.Cascade;
 import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.formats.CleanupHold;
@@ -20,6 +23,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.steps.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -40,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  *   <tr><th>deletion</th><th>owners during the cleanup</th><th>owner afterwards</th></tr>
  *   <tr><td>background</td><td>the resource, and the child itself</td><td>the resource</td></tr>
  *   <tr><td>foreground</td><td>the child itself</td><td>the resource</td></tr>
- *   <tr><td>orphan</td><td>the child itself</td><td>none</td></tr>
+ *   <tr><td>orphan</td><td>none, because the hold ends at once</td><td>none</td></tr>
+ *   <tr><td>foreground or orphan, unseen</td><td>the child itself</td><td>the child itself, so that a new resource asks before it takes the child</td></tr>
  * </table>
  *
  * <p><b>Guarantees.</b> Only the garbage collector deletes. Each write requires the version that was read, because the garbage collector may be removing
@@ -72,7 +77,7 @@ final class HeldChildren {
                 .filter(finalizers::contains)
                 .reduce((earlier, later) -> later)
                 .map(finalizer -> new CleanupHold(resource.uid(), finalizer));
-        if (foreground.finalizers().isEmpty() || resource.deleting()) {
+        if ((foreground.finalizers().isEmpty() && !LeftChildren.areWantedBy(run.from())) || resource.deleting()) {
             return false;
         }
         Map<ObjectRef, StoredObject> children = findChildren(run);
@@ -94,6 +99,8 @@ final class HeldChildren {
             Optional<String> finalizer = findFinalizer(child.getValue(), resource);
             boolean owned = owners.contains(resource.uid());
             if (finalizer.isPresent() && !owned) {
+                // a deletion in the foreground, which the cache may not show yet, removes the reference too
+                run.objects().requireOwner(run.attempt(), run.from(), /* doubtful= */ true);
                 changed |= release(run, child.getKey(), child.getValue(), resource.uid(), /* ownsAgain= */ false);
             } else if (owned
                     && finalizer.isEmpty()
@@ -130,26 +137,83 @@ final class HeldChildren {
     }
 
     /**
-     * Ends the holds for other finalizers than these, and tells whether that took a write.
+     * Ends the holds of orphans, and those for other finalizers than these, and tells whether that took a write.
      *
      * @param finalizers those that the resource is about to have
      */
     boolean release(PlanRun<?, ?> run, Collection<String> finalizers) {
         Meta resource = run.from().meta();
-        if (resource.deleting() && foreground.finalizers().stream().anyMatch(finalizers::contains)) {
+        Cascade cascade = findCascade(run);
+        boolean cleans = resource.deleting() && foreground.finalizers().stream().anyMatch(finalizers::contains);
+        if (cleans && cascade != Cascade.ORPHAN) {
             return false;
         }
         List<WatchSelector> needed = resource.deleting() ? foreground.findOwnedFor(finalizers) : List.of();
         boolean changed = false;
-        for (var child : findChildren(run).entrySet()) {
-            if (findFinalizer(child.getValue(), resource)
-                            .filter(finalizer -> !finalizers.contains(finalizer))
-                            .isPresent()
-                    && !isNeeded(run, needed, child.getKey(), child.getValue())) {
-                changed |= release(run, child.getKey(), child.getValue(), resource.uid(), isDeletedInForeground(run));
+        for (var entry : findChildren(run).entrySet()) {
+            StoredObject child = entry.getValue();
+            boolean ends;
+            if (hasLostOwner(child, resource) && cascade != Cascade.FOREGROUND) {
+                ends = cascade == Cascade.ORPHAN;
+            } else {
+                ends = !cleans
+                        && findFinalizer(child, resource)
+                                .filter(finalizer -> !finalizers.contains(finalizer))
+                                .isPresent()
+                        && !isNeeded(run, needed, entry.getKey(), child);
+            }
+            if (ends) {
+                changed |= release(run, entry.getKey(), child, resource.uid(), cascade == Cascade.FOREGROUND);
             }
         }
         return changed;
+    }
+
+    private static boolean hasLostOwner(StoredObject child, Meta resource) {
+        return resource.deleting()
+                && !child.owners().contains(resource.uid())
+                && findFinalizer(child, resource).isPresent();
+    }
+
+    /**
+     * Called before a step of a cleanup. If the step sets the owners of a held child, the hold ends first. Otherwise that child could not be told from one
+     * whose reference the garbage collector has removed.
+     *
+     * @throws StepRefusedException if the step would delete a child that may be an orphan
+     * @throws StaleObservationException if a hold has ended
+     */
+    void prepare(PlanRun<?, ?> run, Step step) {
+        Meta resource = run.from().meta();
+        if (!resource.deleting() || !(step instanceof Step.Delete || setsOwners(step))) {
+            return;
+        }
+        Optional<ObjectRef> target =
+                run.objects().targets().namedBy(List.of(step), resource).findFirst();
+        StoredObject child = target.map(findChildren(run)::get).orElse(null);
+        if (child == null || child.deleting()) {
+            return;
+        }
+        if (step instanceof Step.Delete) {
+            if (hasLostOwner(child, resource) && findCascade(run) == Cascade.UNKNOWN) {
+                throw new StepRefusedException(
+                        StepRefusedException.IN_DOUBT,
+                        "the object may be meant to stay, because no operator has seen how the resource was deleted. Delete"
+                                + " the resource again: with --cascade=orphan to keep the object, or with --cascade=foreground");
+            }
+        } else if (findFinalizer(child, resource).isPresent()
+                && !awaitsGarbageCollector(run)
+                && release(run, target.orElseThrow(), child, resource.uid(), /* ownsAgain= */ false)) {
+            throw new StaleObservationException(target.orElseThrow() + " is no longer held");
+        }
+    }
+
+    private static boolean setsOwners(Step step) {
+        if (step instanceof Step.Patch change) {
+            return Json.object(Codec.SHARED.encodePatch(change.patch()), "metadata")
+                    .has("ownerReferences");
+        }
+        return step instanceof Step.Apply apply
+                && Owners.references(Codec.SHARED.encodeObject(apply.object())).isEmpty();
     }
 
     private boolean release(PlanRun<?, ?> run, ObjectRef target, StoredObject child, String uid, boolean ownsAgain) {
@@ -183,16 +247,16 @@ final class HeldChildren {
     /** Stores that the resource is deleted in the foreground, because the operator may restart during a long backup. */
     boolean rememberForeground(PlanRun<?, ?> run) {
         Meta resource = run.from().meta();
-        return isDeletedInForeground(run)
+        return findCascade(run) == Cascade.FOREGROUND
                 && findChildren(run).values().stream()
                         .anyMatch(child -> findFinalizer(child, resource).isPresent())
                 && run.objects().remember(run.attempt(), CleanupHold.FOREGROUND, resource.uid(), run.from());
     }
 
-    private boolean isDeletedInForeground(PlanRun<?, ?> run) {
-        return run.from().meta().deleting()
-                && !selectors.isEmpty()
-                && foreground.include(StoredObject.of(run.from().object()));
+    private Cascade findCascade(PlanRun<?, ?> run) {
+        return run.from().meta().deleting() && !selectors.isEmpty()
+                ? foreground.findCascade(StoredObject.of(run.from().object()))
+                : Cascade.UNKNOWN;
     }
 
     /** The cached claims and Secrets that the resource owns, or that are held for it. */

@@ -22,8 +22,8 @@ import java.util.Optional;
 /**
  * The step of a Job that is no rollout.
  *
- * <p><b>Flow.</b> Apply the Job without its TTL → it succeeds → store its {@link JobRecord} → apply it with its TTL. From then on the step is
- * done, with or without the Job.
+ * <p><b>Flow.</b> Apply the Job without its TTL → it succeeds → mark its {@link MountedClaims} → store its {@link JobRecord} → apply it with its TTL. From
+ * then on the step is done, with or without the Job, for as long as those claims have their marks.
  */
 record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
     /** How late the success of a Job is recorded if no watch shows it. */
@@ -77,9 +77,19 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
         var record = new JobRecord(run.objects(), run.attempt(), desired, run.from());
         run.attempt().begin(name);
         run.records().track(run.attempt(), target, run.from());
+        var claims = new MountedClaims(run, desired.json(), record.key());
         boolean recorded = record.isStored();
+        if (recorded && claims.askForJob()) {
+            Optional<JsonObject> former = findLive();
+            if (former.isPresent()) {
+                return replace(former.get(), "the Job runs again, because a claim asks for it")
+                        .orElseThrow();
+            }
+            record.forget();
+            recorded = false;
+        }
         if (recorded && findLive().isEmpty()) {
-            return WorkloadProgress.SUCCEEDED;
+            return claims.confirmSuccess();
         }
         Optional<WorkloadProgress> obstacle = send(name);
         if (obstacle.isPresent()) {
@@ -88,15 +98,18 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
         Optional<JsonObject> live = findLive();
         WorkloadProgress progress = live.map(PlainJob::read).orElse(WorkloadProgress.NOT_BEGUN);
         if (recorded || live.filter(Json::deleting).isPresent()) {
-            return progress;
+            return recorded && progress.complete() ? claims.confirmSuccess() : progress;
         }
         if (progress.complete()) {
+            claims.mark(live.orElseThrow());
             record.store();
             run.log().addEffect(name.text());
-            if (Json.at(desired.json(), "spec", "ttlSecondsAfterFinished") != null) {
+            if (!run.from().meta().deleting()) {
                 run.write(name, step);
             }
-        } else if (record.forgetOtherSpec()) {
+            return claims.confirmSuccess();
+        }
+        if (record.forgetOtherSpec()) {
             run.log().addEffect(name.text());
         }
         if (progress.state() == WorkloadProgress.State.UNDER_WAY && !isWatched(desired)) {

@@ -37,8 +37,8 @@ import java.util.function.BooleanSupplier;
 /**
  * Carries out the plans of one controller.
  *
- * <p><b>Flow.</b> Check the plan → store the finalizers → {@linkplain TreeWalk run the tree} → {@linkplain HeldChildren hold children} → repair the
- * remembered values → remove the finalizer of a finished cleanup.
+ * <p><b>Flow.</b> Check the plan → store the finalizers → {@linkplain TreeWalk run the tree} → {@linkplain FinishedJobs record Jobs} →
+ * {@linkplain HeldChildren hold children} → repair the remembered values → remove the finalizer of a finished cleanup.
  *
  * <p><b>Guarantees.</b> A finalizer is stored before the first effect that it must undo, and is removed after the last one.
  */
@@ -47,6 +47,7 @@ public final class PlanExecutor<S, T> {
     public static final StepName MEMORY = StepName.of("Remembered values");
 
     private static final StepName FINALIZERS = StepName.of("Finalizers");
+    private static final StepName JOBS = StepName.of("Record finished Jobs");
     private static final StepName HOLDS = StepName.of("Hold claims and Secrets for the cleanup");
 
     /** How late a stopped plan notices the end of a Job or a namespace that its controller does not watch. */
@@ -95,6 +96,7 @@ public final class PlanExecutor<S, T> {
                 new Pruner(controller, objects),
                 new ChildRecords(KindRef.of(controller.kind()), objects),
                 new PrunedJobs(),
+                held,
                 new Finalizers<>(controller, objects.writer()),
                 listener,
                 scheduler,
@@ -172,6 +174,7 @@ public final class PlanExecutor<S, T> {
                         FINALIZERS,
                         () -> storeFinalizers(run, services.finalizers().choose(run.from())))) {
             TreeWalk.runAll(run);
+            writes(run, JOBS, () -> new FinishedJobs(run).recordLeftOut());
             writes(run, HOLDS, () -> held.hold(run, services.finalizers().choose(run.from())));
             writes(
                     run,

@@ -61,6 +61,7 @@ final class PlanRun<S, T> {
             Pruner pruner,
             ChildRecords records,
             PrunedJobs prunedJobs,
+            HeldChildren held,
             Finalizers<S, T> finalizers,
             ActionListener listener,
             Scheduler scheduler,
@@ -154,6 +155,7 @@ final class PlanRun<S, T> {
             return;
         }
         begin(name);
+        services.held().prepare(this, step);
         if (step instanceof Step.Apply apply) {
             prunedJobs().check(this, apply);
         } else if (step instanceof Step.Delete delete) {

@@ -25,6 +25,7 @@ import io.operatorlib.internal.engine.write.Siblings.Verdict;
 import io.operatorlib.internal.engine.write.Writer;
 import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.formats.ChildRecord;
+import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -168,10 +169,10 @@ final class Pruner {
         return keys;
     }
 
-    /** Tells whether a child of the resource has lost its owner reference, as in a restore. */
+    /** Tells whether a child of the resource has lost its owner reference, as in a restore. One that is still held is left from a deletion instead. */
     boolean hasStrays(ResourceKey resource) {
-        return owned().anyMatch(selector ->
-                !caches.of(selector).straysOf(primary, resource).isEmpty());
+        return owned().anyMatch(selector -> caches.of(selector).straysOf(primary, resource).stream()
+                .anyMatch(child -> child.owners().isEmpty()));
     }
 
     /** The children of a kind that no step names. */
@@ -365,7 +366,9 @@ final class Pruner {
             } else if (verdict == Verdict.IN_DOUBT) {
                 doubts.add(target + " stays, because another controller may have applied it: delete it, or name it in a"
                         + " plan, for example with keep");
-            } else if (verdict == Verdict.PRUNE && stray && !wasRestored(child)) {
+            } else if (verdict == Verdict.PRUNE
+                    && stray
+                    && (CleanupHold.of(child).isPresent() || !wasRestored(child))) {
                 objects.warnings()
                         .warnOnce(
                                 "a child is not pruned, because its owner reference was removed: delete it if it is not needed",

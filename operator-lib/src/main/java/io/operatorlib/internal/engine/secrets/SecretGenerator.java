@@ -14,6 +14,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.objects.LeftChildren;
 import io.operatorlib.internal.engine.objects.ObjectWriter;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.observe.Snapshot;
@@ -327,6 +328,7 @@ public final class SecretGenerator<S, T> {
                     && (isOurs(live) || hasOwnerOfOurKinds(live) || (known.isEmpty() && !missing.isEmpty()))) {
                 throw foreign.get();
             }
+            LeftChildren.check(target, live, from);
             if (isOurs(live) && Owners.references(live).isEmpty()) {
                 checkHolder(live);
             }

@@ -151,6 +151,16 @@ class GeneratedProgramsTest {
 
     @LargeOnly
     @Test
+    void aResourceReturnsAfterADeletionInTheForegroundThatNoOperatorHasSeen() {
+        assertHolds(Program.of(Trait.PRUNES)
+                .part(Feature.CLAIM)
+                .part(Feature.PASSWORD)
+                .part(Feature.REGISTRATION)
+                .then(Move.STOP, Move.DELETE_IN_FOREGROUND, Move.START, Move.CREATE));
+    }
+
+    @LargeOnly
+    @Test
     void aFailedPodKeepsNoChildThatIsTurnedOff() {
         assertHolds(Program.of(Trait.PRUNES)
                 .part(Feature.SERVER)

@@ -30,6 +30,9 @@ final class User {
     private final Model copy;
     private Model first;
 
+    /** Whether the operator may not know that the first resource was deleted in the foreground. Its held children then stay. */
+    private boolean deletedUnseen;
+
     User(Trial trial, Cluster cluster, Situation now) {
         this.trial = trial;
         this.cluster = cluster;
@@ -85,7 +88,10 @@ final class User {
             case LOSE_SECRETS -> loseSecrets();
             case DELETE_UNUSED_SECRETS -> deleteUnusedSecrets();
             case DELETE -> delete(first, "Background");
-            case DELETE_IN_FOREGROUND -> delete(first, "Foreground");
+            case DELETE_IN_FOREGROUND -> {
+                deletedUnseen |= !trial.isOperatorRunning() || now.hasFaults();
+                delete(first, "Foreground");
+            }
             case DELETE_COPY -> delete(copy, "Background");
             case EXPORT_AS_COPY -> exportAsCopy();
             case EXPORT_AS_TWIN, EXPORT_TO_EMPTY_CLUSTER, EXPORT_WITH_DATA, EXPORT_DELETE_AND_APPLY ->
@@ -116,8 +122,24 @@ final class User {
 
     private void create(Model model) {
         if (model.site.resource().isEmpty()) {
+            if (deletedUnseen && model.equals(first)) {
+                deleteHeldChildren();
+                deletedUnseen = false;
+            }
             cluster.create(cluster.resources(model.site.name), manifest(model));
         }
+    }
+
+    /** Starts afresh, as the manual advises. Otherwise the new resource would ask whether it may take these children. */
+    private void deleteHeldChildren() {
+        trial.await("the held children stay", () -> {
+            trial.look();
+            List<Item> held = first.site.objects().stream()
+                    .filter(item -> item.at("metadata.ownerReferences.uid").equals(item.uid()))
+                    .toList();
+            held.forEach(cluster::delete);
+            return held.isEmpty();
+        });
     }
 
     private void edit(Spec spec) {

@@ -362,8 +362,8 @@ public final class Controller<S, T> {
      * the foreground. Kubernetes then deletes other children, such as a Deployment, without waiting for the cleanup.
      */
     public Controller<S, T> cleanup(String finalizer, Reconciler<S, T> function) {
-        var cleanup =
-                new DeclaredCleanup<S, T>(finalizer, seen -> true, Objects.requireNonNull(function), /* last= */ false);
+        var cleanup = new DeclaredCleanup<S, T>(
+                finalizer, seen -> true, Objects.requireNonNull(function), /* conditional= */ false, /* last= */ false);
         return new Controller<>(declared.addCleanup(cleanup));
     }
 
@@ -371,15 +371,16 @@ public final class Controller<S, T> {
      * As {@link #cleanup(String, Reconciler)}, for a cleanup that only some resources need. The others have no finalizer, so users can
      * delete them while the operator is away.
      *
-     * @param needed a pure function. While it is false, the finalizer is removed without a cleanup, also if the resource is being deleted already
+     * @param needed a pure function. If it turns false, the finalizer is removed without a cleanup. It is asked for the last time when
+     *     the operator first sees the deletion, so a cleanup that has begun is carried out
      */
     public Controller<S, T> cleanup(String finalizer, Predicate<Resource<S, T>> needed, Reconciler<S, T> function) {
         Objects.requireNonNull(needed);
-        Objects.requireNonNull(function);
         var cleanup = new DeclaredCleanup<S, T>(
                 finalizer,
                 seen -> needed.test(seen.resource()),
-                seen -> needed.test(seen.resource()) ? function.reconcile(seen) : Plan.withoutStatus(),
+                Objects.requireNonNull(function),
+                /* conditional= */ true,
                 /* last= */ false);
         return new Controller<>(declared.addCleanup(cleanup));
     }

@@ -10,10 +10,15 @@ import java.util.stream.Stream;
 /**
  * A finalizer, the resources that need it, and the function that plans their cleanup.
  *
+ * @param conditional whether the author has chosen the resources that need it
  * @param last whether it destroys data that other cleanups may need
  */
 public record DeclaredCleanup<S, T>(
-        String finalizer, Predicate<Observed<S, T>> needed, Reconciler<S, T> function, boolean last) {
+        String finalizer,
+        Predicate<Observed<S, T>> needed,
+        Reconciler<S, T> function,
+        boolean conditional,
+        boolean last) {
 
     /** Ordinary cleanups run in the order of their declaration, and then those of external systems in the opposite order. */
     static <S, T> List<DeclaredCleanup<S, T>> sort(List<DeclaredCleanup<S, T>> declared) {

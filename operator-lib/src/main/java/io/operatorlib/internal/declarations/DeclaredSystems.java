@@ -52,7 +52,11 @@ public final class DeclaredSystems {
                 .map(listing -> deadlineOf(listing.system()))
                 .reduce(Duration.ZERO, Comparators::max);
         var cleanup = new DeclaredCleanup<S, T>(
-                system.name(), seen -> needsFinalizer(system, seen), seen -> cleanUp(system, seen), /* last= */ true);
+                system.name(),
+                seen -> needsFinalizer(system, seen),
+                seen -> cleanUp(system, seen),
+                /* conditional= */ false,
+                /* last= */ true);
         var handlers = new ArrayList<>(controller.handlers());
         // it comes first, because a later handler may accept every action
         handlers.add(

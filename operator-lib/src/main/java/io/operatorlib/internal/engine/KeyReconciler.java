@@ -427,16 +427,12 @@ final class KeyReconciler<S, T> {
     }
 
     private Optional<MissingInput> findMissingInput(Snapshot<S, T> from, Set<Class<?>> unknownReads) {
-        boolean requiresPolls = context.settings.requiresPolls(kind);
-        return polls.findAmong(unknownReads, from.seen(), !requiresPolls)
-                .map(poll -> new MissingInput(
-                        " until " + poll.step() + " has an answer: " + poll.message(),
-                        requiresPolls && poll.reason().equals(MissingAnswers.PENDING)))
+        return polls.findAmong(unknownReads, from.seen(), !context.settings.requiresPolls(kind))
                 .or(() -> from.gaps()
                         .status()
                         .filter(any -> unknownReads.contains(Resource.class))
                         .map(why -> new MissingInput(
-                                ", because " + why + ". Correct the status", /* holdsChanges= */ false)));
+                                ", because " + why + ". Correct the status", MissingInput.Held.REPEATS)));
     }
 
     /** After a reconcile that had nothing to do, a change that the reconciler has not read needs no further one. */

@@ -31,6 +31,9 @@ public final class DeletionProtection {
 
     /** The cleanup of a protected cluster. It needs the watches of {@link TakeBack}. */
     public static Plan<ClusterStatus> cleanUp(Observed<ClusterSpec, ClusterStatus> seen) {
+        if (!seen.spec().isProtected()) {
+            return Plan.withoutStatus(); // the user has lifted the protection since the last reconcile
+        }
         var repairs = new LostLabels(seen).plan();
         return repairs.isPresent()
                 ? repairs.get().waitUntil(false, "the operator's watches show all objects of the cluster")

@@ -132,7 +132,10 @@ class CheckCasesTest {
                 .reconcile(seen -> {
                     var plan = Plan.of(new Status(true));
                     if (seen.externalState(Entry.class).known().isEmpty()) {
-                        return unknownIsAbsent ? plan.prune() : plan;
+                        return seen.owned(V1ConfigMap.class, "a-client")
+                                .filter(any -> unknownIsAbsent)
+                                .map(plan::delete)
+                                .orElse(plan);
                     }
                     return plan.apply(new V1ConfigMap().metadata(seen.childMeta("client")));
                 });

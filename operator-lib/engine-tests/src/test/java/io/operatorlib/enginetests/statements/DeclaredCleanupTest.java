@@ -19,6 +19,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.Resource;
 import io.operatorlib.enginetests.statements.Apps.Call;
 import io.operatorlib.enginetests.statements.Apps.Spec;
 import io.operatorlib.enginetests.statements.Apps.Status;
@@ -26,6 +27,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.apiserver.Caller;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -195,6 +197,29 @@ class DeclaredCleanupTest {
         apps.delete("a");
 
         assertThat(apps.calls).isEmpty();
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void theStatusThatACleanupReportsTurnsNoCleanupOff() {
+        Predicate<Resource<Spec, Status>> isProvisioned = app -> new Status(0).equals(app.status());
+        apps.start(controller()
+                .reconcile(seen -> plan())
+                .cleanup(
+                        "example.com/first",
+                        isProvisioned,
+                        seen -> Plan.of(new Status(1))
+                                .waitUntil(seen.spec().text().equals("saved"), "it is saved")
+                                .run(new Call("first")))
+                .cleanup(
+                        FINALIZER, isProvisioned, seen -> Plan.of(new Status(2)).run(new Call("second"))));
+        apps.declare("a", "");
+        apps.declare("a", "provisioned");
+        apps.delete("a");
+
+        apps.declare("a", "saved");
+
+        assertThat(apps.calls).containsExactly("first", "second");
         assertThat(apps.exists("a")).isFalse();
     }
 

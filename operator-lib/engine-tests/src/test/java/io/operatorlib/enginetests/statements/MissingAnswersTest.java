@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
@@ -234,6 +235,79 @@ class MissingAnswersTest {
                         .get(0)
                         .getImage())
                 .isEqualTo("server");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain Job", "rollout", "action", "rotation"})
+    void workThatRunsOnceRunsNeitherAtARestartNorInAnOutage(String work) {
+        Reconciler<Spec, Status> reconciler = seen -> {
+            String input = readShards(seen).stream().findFirst().orElse("none");
+            var job = Apps.plainJob(seen.childMeta("job"), input);
+            job.getSpec().ttlSecondsAfterFinished(1);
+            var plan = plan().generate(Apps.login(seen).rotatedPer(work.equals("rotation") ? input : ""));
+            return switch (work) {
+                case "plain Job" -> plan.apply(job);
+                case "rollout" -> plan.apply(Rollout.of(seen, job));
+                case "action" -> plan.runOnce("init", input, new Call(input));
+                default -> plan;
+            };
+        };
+        apps.start(polling().reconcile(reconciler));
+        apps.declare("a", "");
+        String password = apps.readSecret("a-login", "password");
+
+        apps.start(polling().reconcile(reconciler));
+        down = true;
+        apps.settle();
+        down = false;
+        apps.settle();
+
+        assertThat(apps.countJobs() + apps.calls.size()).isEqualTo(work.equals("rotation") ? 0 : 1);
+        assertThat(apps.readSecret("a-login", "password")).isEqualTo(password);
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void aFirstJobRunsAlthoughThePollFails() {
+        down = true; // as until a Job has formed the cluster
+        apps.start(polling()
+                .reconcile(seen -> plan().apply(Apps.job(seen, "form"))
+                        .condition(Condition.ready(!readShards(seen).isEmpty(), "Polled", ""))));
+
+        apps.declare("a", "");
+
+        assertThat(apps.countJobs()).isOne();
+    }
+
+    @Test
+    void theJobOfACleanupWaitsForTheAnswerThatItIsBuiltFrom() {
+        apps.start(polling()
+                .cleanup(
+                        FINALIZER,
+                        seen -> plan().apply(Apps.plainJob(
+                                seen.childMeta("backup"),
+                                "backup:" + readShards(seen).size())))
+                .reconcile(seen -> plan()));
+        apps.declare("a", "");
+        down = true;
+        apps.settle();
+
+        apps.delete("a");
+        assertThat(apps.has(V1Job.class, "a-backup")).isFalse();
+
+        down = false;
+        apps.settle();
+        assertThat(apps.countJobs()).isOne();
+        assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aNewWorkloadIsCreatedWithTheFirstAnswer() {
+        apps.start(polling().reconcile(MissingAnswersTest::planServer));
+
+        apps.declare("a", "1");
+
+        assertThat(getServer().getMetadata().getGeneration()).isOne();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredPoll;
+import io.operatorlib.internal.engine.attempt.MissingInput.Held;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.steps.StepName;
 import java.util.List;
@@ -46,16 +47,32 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
     /**
      * Finds a poll without an answer among those that a function has read.
      *
-     * @param failureIsAnswer whether the controller expects polls to fail. A failed listing is never an answer
+     * <ol>
+     *   <li>A listing counts if it has failed. So does any other poll, unless the controller expects that.
+     *   <li>Otherwise a poll that is pending counts.
+     *   <li>Otherwise a listing that is pending counts. Its server has fallen silent, or no plan would have been made, so it holds no more than a failure.
+     * </ol>
      */
-    public Optional<Failure> findAmong(Set<Class<?>> read, Observed<?, ?> seen, boolean failureIsAnswer) {
-        return keepOnly(failureIsAnswer ? listings : states, read)
-                .findFailed(seen)
-                .or(() -> keepOnly(states, read).findPending(seen));
+    public Optional<MissingInput> findAmong(Set<Class<?>> read, Observed<?, ?> seen, boolean expectsFailures) {
+        if (read.isEmpty()) {
+            return Optional.empty();
+        }
+        var lists = keepOnly(type -> read.contains(type) && listings.contains(type));
+        var polls = keepOnly(type -> read.contains(type) && !listings.contains(type));
+        return lists.findFailed(seen)
+                .or(() -> polls.findFailed(seen).filter(any -> !expectsFailures))
+                .map(poll -> describe(poll, Held.REPEATS))
+                .or(() -> polls.findPending(seen)
+                        .map(poll -> describe(poll, expectsFailures ? Held.REMOVALS : Held.WRITES)))
+                .or(() -> lists.findPending(seen).map(poll -> describe(poll, Held.REPEATS)));
     }
 
-    private MissingAnswers keepOnly(List<Class<?>> some, Set<Class<?>> read) {
-        return new MissingAnswers(some.stream().filter(read::contains).toList(), listings);
+    private MissingAnswers keepOnly(Predicate<Class<?>> test) {
+        return new MissingAnswers(states.stream().filter(test).toList(), listings);
+    }
+
+    private static MissingInput describe(Failure poll, Held held) {
+        return new MissingInput(" until " + poll.step() + " has an answer: " + poll.message(), held);
     }
 
     private Optional<Failure> find(Observed<?, ?> seen, Predicate<Polled> test, String reason) {

@@ -5,24 +5,29 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.MissingInput;
+import io.operatorlib.internal.engine.attempt.MissingInput.Held;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
+import io.operatorlib.internal.engine.objects.JobRecord;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.write.DesiredObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import io.operatorlib.internal.pods.JobRun;
+import io.operatorlib.internal.pods.WorkloadProgress;
 import io.operatorlib.internal.steps.Step;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Protects existing objects from a plan that was made with a {@link MissingInput}. {@link PruneRule} does the same for pruning.
+ * Holds back the steps of a plan that was made with a {@link MissingInput}. {@link PruneRule} does the same for pruning.
  *
  * <ol>
- *   <li>While the answer is about to arrive, no object is changed or deleted. Otherwise each restart, edit and action would rewrite the children twice.
- *   <li>After a failure, other changes go on, because the user's next edit may be what cures the failure. But no object with data is deleted, and
- *       no workload loses a claim of the resource.
+ *   <li>While the answer is about to arrive, nothing is written. Otherwise each restart, edit and action would rewrite the children twice.
+ *   <li>After a failure, most writes go on, because the user's next edit may be what cures the failure. But work that runs once does not run again, and
+ *       that of a cleanup does not begin.
+ *   <li>No object with data is deleted, and no workload loses a claim of the resource.
  * </ol>
  */
 record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
@@ -34,50 +39,114 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
      * @throws StepRefusedException if it would take a claim from a workload
      */
     Optional<String> findObstacle(Step step) {
-        if (step instanceof Step.Delete && (input.holdsChanges() || holdsData(step))) {
+        if ((input.held() == Held.WRITES && writes(step)) || (input.held() != Held.REMOVALS && repeatsWork(step))) {
+            return Optional.of("the step waits" + input.until());
+        }
+        if (step instanceof Step.Delete
+                && run.objects()
+                        .targets()
+                        .kindOf(step)
+                        .filter(Pruner::losesData)
+                        .isPresent()) {
             return Optional.of("the object stays" + input.until());
         }
-        boolean waits = step instanceof Step.Patch && input.holdsChanges();
-        for (Step part : step instanceof Step.RollOut ? step.parts() : List.of(step)) {
-            waits |= StepTargets.applied(part).filter(this::mustWait).isPresent();
+        for (KubernetesObject object : listApplied(step)) {
+            if (isWorkload(object)) {
+                DesiredObject desired = run.objects().desired(object, run.from());
+                findLive(desired.target()).ifPresent(live -> checkClaims(desired, live));
+            }
         }
-        return waits ? Optional.of("the object stays as it is" + input.until()) : Optional.empty();
+        return Optional.empty();
     }
 
-    /** Tells whether applies may be sent at once. They may if the caches show that all of them create their objects. */
+    /** Tells whether applies may be sent at once, because none of them can have an obstacle. */
     boolean admits(Step.Together group) {
-        return run.objects()
-                .targets()
-                .namedBy(group.parts(), run.from().meta())
-                .allMatch(target -> run.objects()
-                        .caches()
-                        .find(target.kind())
-                        .filter(cache -> cache.covers(target.key())
-                                && cache.get(target.key()).isEmpty())
-                        .isPresent());
+        return input.held() != Held.WRITES && group.applies().stream().noneMatch(apply -> isWorkload(apply.object()));
     }
 
-    private boolean holdsData(Step step) {
-        return run.objects().targets().kindOf(step).filter(Pruner::losesData).isPresent();
-    }
-
-    private boolean mustWait(KubernetesObject object) {
-        if (!input.holdsChanges() && !isWorkload(object)) {
-            return false;
+    /** An action without a record is not counted: it must bear a repetition anyway, and the author may mean it to bring the answer. */
+    private boolean writes(Step step) {
+        if (step instanceof Step.Remember value) {
+            return !run.isStored(value);
         }
+        if (findJob(step).isPresent() || isRecordedAction(step)) {
+            return !isDone(step);
+        }
+        return step instanceof Step.OnObserved
+                || step instanceof Step.Create
+                || step instanceof Step.WriteExternal
+                || listApplied(step).stream().anyMatch(this::differs);
+    }
+
+    private boolean differs(KubernetesObject object) {
         DesiredObject desired = run.objects().desired(object, run.from());
-        if (run.attempt().hasWritten(desired.target())) {
-            return false; // it was created with its group
+        return findLive(desired.target())
+                .filter(live ->
+                        run.objects().isApplied(desired, live, run.from().meta()))
+                .isEmpty();
+    }
+
+    private boolean repeatsWork(Step step) {
+        if (step instanceof Step.Generate generate) {
+            return run.isRotationDue(generate);
         }
-        Optional<JsonObject> live = run.objects().live(run.attempt(), desired.target());
-        if (live.isEmpty()) {
-            return false;
+        return (findJob(step).isPresent() || isRecordedAction(step))
+                && !isDone(step)
+                && (run.from().meta().deleting() || hasRunBefore(step));
+    }
+
+    private static boolean isRecordedAction(Step step) {
+        return step instanceof Step.PerformOnClaims
+                || (step instanceof Step.Perform action && action.record().isPresent());
+    }
+
+    /** For a Job or a recorded action. */
+    private boolean isDone(Step step) {
+        if (step instanceof Step.RollOut rollout) {
+            return rollout.complete();
         }
-        if (input.holdsChanges()) {
-            return !run.objects().isApplied(desired, live.get(), run.from().meta());
+        if (step instanceof Step.OnBuilt job) {
+            var desired = run.objects().desired(job.object(), run.from());
+            return step instanceof Step.Keep
+                    || new JobRecord(run.objects(), run.attempt(), desired, run.from()).isStored();
         }
-        checkClaims(desired, live.get());
-        return false;
+        return new StepRule<>(run, step).passesWaitingStep();
+    }
+
+    /** For a Job or a recorded action. */
+    private boolean hasRunBefore(Step step) {
+        if (step instanceof Step.PerformOnClaims work) {
+            return isRemembered(work.key());
+        }
+        if (step instanceof Step.Perform action) {
+            return isRemembered(action.record().orElseThrow().key());
+        }
+        ObjectRef job = findJob(step).orElseThrow();
+        return isRemembered(run.objects().keyOf(JobRun.SUCCESS, job.key(), run.from()))
+                || findLive(job)
+                        .filter(live -> WorkloadProgress.of("Job", live).complete())
+                        .isPresent();
+    }
+
+    private boolean isRemembered(String key) {
+        return run.objects().remembered(run.attempt(), key, run.from()).isPresent();
+    }
+
+    private Optional<ObjectRef> findJob(Step step) {
+        return (step instanceof Step.RollOut rollout ? Optional.of(rollout.workload()) : StepTargets.object(step))
+                .filter(object -> run.objects().targets().kind(object).equals(Optional.of(ChildRecords.JOBS)))
+                .map(job -> new ObjectRef(
+                        ChildRecords.JOBS,
+                        StepTargets.key(job, ChildRecords.JOBS, run.from().meta())));
+    }
+
+    private static List<KubernetesObject> listApplied(Step step) {
+        return (step instanceof Step.RollOut ? step.parts() : List.of(step))
+                .stream().flatMap(part -> StepTargets.applied(part).stream()).toList();
+    }
+
+    private Optional<JsonObject> findLive(ObjectRef target) {
+        return run.objects().live(run.attempt(), target);
     }
 
     private boolean isWorkload(KubernetesObject object) {

@@ -57,6 +57,7 @@ public final class PlanExecutor<S, T> {
     private final Reconciler<S, T> skippedCleanup = seen -> Plan.withoutStatus();
     private final PlanRun.Services<S, T> services;
     private final HeldChildren held;
+    private final WithdrawnCleanups<S, T> withdrawn;
 
     private final Map<ResourceKey, Unrecorded> unrecorded = new ConcurrentHashMap<>();
 
@@ -89,6 +90,7 @@ public final class PlanExecutor<S, T> {
         ObjectWriter objects = runner.objects();
         this.reconciler = controller.reconciler();
         this.held = new HeldChildren(controller, foreground);
+        this.withdrawn = new WithdrawnCleanups<>(controller.cleanups(), objects);
 
         this.services = new PlanRun.Services<>(
                 controller,
@@ -112,24 +114,24 @@ public final class PlanExecutor<S, T> {
      */
     public Optional<Reconciler<S, T>> chooseFunction(
             ReconcileAttempt attempt, Snapshot<S, T> from, Set<String> keptKeys) {
+        Optional<DeclaredCleanup<S, T>> due = services.finalizers().findDue(from.meta());
         Optional<Reconciler<S, T>> function = from.meta().deleting()
-                ? services.finalizers()
-                        .findDue(from.meta())
-                        .map(DeclaredCleanup::function)
-                        .or(services.controller()::whileDeleted)
+                ? due.map(DeclaredCleanup::function).or(services.controller()::whileDeleted)
                 : Optional.of(reconciler);
         if (function.isEmpty()) {
             return function;
         }
         var inherited = new InheritedValues(services.runner().objects().memory(), attempt, from);
         inherited.warnOfCopy();
-        if (!inherited.settle(keptKeys, () -> services.pruner().hasStrays(from.key()))) {
+        if (!inherited.settle(keptKeys, () -> services.pruner().hasStrays(from.key()))
+                || due.filter(cleanup -> withdrawn.include(cleanup, attempt, from))
+                        .isPresent()) {
             return Optional.of(skippedCleanup);
         }
         return function;
     }
 
-    /** Tells whether the chosen function only lets a copied resource go, and so needs no external system. */
+    /** Tells whether the chosen function only lets the resource go, and so needs no external system. */
     public boolean skipsCleanup(Reconciler<S, T> chosen) {
         return chosen.equals(skippedCleanup);
     }

@@ -263,6 +263,10 @@ final class PlanRun<S, T> {
         return objects().remembered(attempt, value.key(), from).equals(Optional.ofNullable(value.value()));
     }
 
+    boolean isRotationDue(Step.Generate step) {
+        return runner().secrets().isRotationDue(attempt, step.secret(), from);
+    }
+
     /** The values of the plan that the resource does not have yet. */
     List<Step.Remember> findNewValues() {
         return tree.values().stream().filter(value -> !isStored(value)).toList();

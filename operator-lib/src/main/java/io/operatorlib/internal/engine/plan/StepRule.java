@@ -40,7 +40,7 @@ record StepRule<S, T>(PlanRun<S, T> run, Step step) {
      */
     boolean passesWaitingStep() {
         if (step instanceof Step.Generate generate) {
-            return !run.runner().secrets().isRotationDue(run.attempt(), generate.secret(), run.from());
+            return !run.isRotationDue(generate);
         }
         if (step instanceof Step.Remember value) {
             return run.isStored(value);

@@ -11,6 +11,8 @@ import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
@@ -299,6 +301,48 @@ class MissingAnswersTest {
         apps.settle();
         assertThat(apps.countJobs()).isOne();
         assertThat(apps.exists("a")).isFalse();
+    }
+
+    @Test
+    void aCleanupThatHasLeftOutItsBackupDropsNothing() {
+        apps.start(polling()
+                .cleanup(
+                        FINALIZER,
+                        seen -> (readShards(seen).isEmpty() ? plan() : plan().run(new Call("back up")))
+                                .run(new Call("drop")))
+                .reconcile(seen -> plan()));
+        apps.declare("a", "");
+        down = true;
+        apps.settle();
+
+        apps.delete("a");
+        down = false;
+        apps.settle();
+
+        assertThat(apps.calls).containsExactly("back up", "drop");
+    }
+
+    @Test
+    void anOutageDoesNotScaleAwayTheClaimsOfAStatefulSet() {
+        apps.start(polling().owns(V1StatefulSet.class).reconcile(seen -> {
+            var set = Resources.statefulSet(
+                    seen.childMeta("db"), Map.of("app", "a"), readShards(seen).size(), Apps.pods("db", "Always"));
+            set.getSpec()
+                    .persistentVolumeClaimRetentionPolicy(
+                            new V1StatefulSetPersistentVolumeClaimRetentionPolicy().whenScaled("Delete"));
+            return plan().apply(set);
+        }));
+        apps.declare("a", "");
+
+        down = true;
+        apps.settle();
+
+        assertThat(apps.cluster
+                        .get(V1StatefulSet.class, "a-db")
+                        .orElseThrow()
+                        .getSpec()
+                        .getReplicas())
+                .isOne();
     }
 
     @Test

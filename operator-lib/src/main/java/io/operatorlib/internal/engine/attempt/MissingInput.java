@@ -10,7 +10,7 @@ public record MissingInput(String until, Held held) {
     public enum Held {
         /** Those that take data away. That is all for an author who expects polls to fail. */
         REMOVALS,
-        /** Work that runs once and has run before, or that belongs to a cleanup. */
+        /** Work that runs once and has run before, and the Jobs, actions and deletes of a cleanup. */
         REPEATS,
         /** All writes, because the answer is about to arrive. */
         WRITES

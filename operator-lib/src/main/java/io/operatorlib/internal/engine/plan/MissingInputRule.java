@@ -25,8 +25,8 @@ import java.util.Optional;
  *
  * <ol>
  *   <li>While the answer is about to arrive, nothing is written. Otherwise each restart, edit and action would rewrite the children twice.
- *   <li>After a failure, most writes go on, because the user's next edit may be what cures the failure. But work that runs once does not run again, and
- *       that of a cleanup does not begin.
+ *   <li>After a failure, most writes go on, because the user's next edit may be what cures the failure. But work that runs once does not run again. A cleanup
+ *       starts no Job or action and deletes nothing, because it may have left out the last backup.
  *   <li>No object with data is deleted, and no workload loses a claim of the resource.
  * </ol>
  */
@@ -39,7 +39,7 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
      * @throws StepRefusedException if it would take a claim from a workload
      */
     Optional<String> findObstacle(Step step) {
-        if ((input.held() == Held.WRITES && writes(step)) || (input.held() != Held.REMOVALS && repeatsWork(step))) {
+        if ((input.held() == Held.WRITES && writes(step)) || (input.held() != Held.REMOVALS && risksData(step))) {
             return Optional.of("the step waits" + input.until());
         }
         if (step instanceof Step.Delete
@@ -86,9 +86,14 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
                 .isEmpty();
     }
 
-    private boolean repeatsWork(Step step) {
+    private boolean risksData(Step step) {
         if (step instanceof Step.Generate generate) {
             return run.isRotationDue(generate);
+        }
+        boolean isRepeatable = step instanceof Step.Delete
+                || (step instanceof Step.Action action && action.record().isEmpty());
+        if (isRepeatable) {
+            return run.from().meta().deleting();
         }
         return (findJob(step).isPresent() || isRecordedAction(step))
                 && !isDone(step)
@@ -153,13 +158,21 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         return run.objects()
                 .targets()
                 .kind(object)
-                .filter(kind -> kind.group().equals("apps"))
+                .filter(kind -> kind.group().equals("apps") || kind.kind().equals("CronJob"))
                 .isPresent();
     }
 
     /** Without its claim, the application would start empty, and would write into its containers. */
     private void checkClaims(DesiredObject desired, JsonObject live) {
         ObjectRef workload = desired.target();
+        if (Json.number(Long.MAX_VALUE, desired.json(), "spec", "replicas") < WorkloadProgress.replicas(live)
+                && Json.text(desired.json(), "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
+                        .equals("Delete")) {
+            throw new StepRefusedException(
+                    StepRefusedException.WAITING,
+                    "fewer replicas would delete claims, so the number stays" + input.until()
+                            + ". To lower it now, use kubectl scale");
+        }
         List<String> kept = listClaims(desired.json());
         for (String claim : listClaims(live)) {
             if (!kept.contains(claim)
@@ -183,7 +196,9 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
     }
 
     private static List<String> listClaims(JsonObject workload) {
-        return Json.objects(workload, "spec", "template", "spec", "volumes").stream()
+        JsonObject spec = Json.object(workload, "spec");
+        JsonObject owner = spec.has("jobTemplate") ? Json.object(spec, "jobTemplate", "spec") : spec;
+        return Json.objects(owner, "template", "spec", "volumes").stream()
                 .map(volume -> Json.text(volume, "persistentVolumeClaim", "claimName"))
                 .filter(name -> !name.isEmpty())
                 .toList();

@@ -99,7 +99,7 @@ public final class ControllerOptions {
      * Declares that a poll without an answer is an ordinary state, which the reconciler reports itself. Use it if you poll the health of
      * your own pods. Such a poll then keeps its interval, leaves {@code Reconciled} alone, and causes no warning and no alert. Its
      * failure counts as an answer, so it holds back neither {@link Plan#prune()} nor the end of a cleanup. While a poll is pending, only
-     * those and the removal of data wait. A failed listing of external objects never counts as an answer.
+     * the steps wait that could lose data or repeat work. A failed listing of external objects never counts as an answer.
      */
     public ControllerOptions expectsFailedPolls() {
         return with(KindOptions.Flag.EXPECTS_FAILED_POLLS);

@@ -432,7 +432,7 @@ final class KeyReconciler<S, T> {
                         .status()
                         .filter(any -> unknownReads.contains(Resource.class))
                         .map(why -> new MissingInput(
-                                ", because " + why + ". Correct the status", MissingInput.Held.REPEATS)));
+                                ", because " + why + ". Correct the status", /* holdsAllWrites= */ false)));
     }
 
     /** After a reconcile that had nothing to do, a change that the reconciler has not read needs no further one. */

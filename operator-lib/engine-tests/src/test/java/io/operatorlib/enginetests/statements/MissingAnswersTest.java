@@ -270,6 +270,21 @@ class MissingAnswersTest {
     }
 
     @Test
+    void aRestartRepeatsNoWorkEvenIfTheControllerExpectsFailedPolls() {
+        var options = ControllerOptions.of(APP).expectsFailedPolls();
+        Reconciler<Spec, Status> reconciler =
+                seen -> plan().runOnce("init", readShards(seen).toString(), new Call("init"));
+        apps.start(options, polling().reconcile(reconciler));
+        apps.declare("a", "");
+        apps.settle();
+        apps.calls.clear();
+
+        apps.start(options, polling().reconcile(reconciler));
+
+        assertThat(apps.calls).isEmpty();
+    }
+
+    @Test
     void aFirstJobRunsAlthoughThePollFails() {
         down = true; // as until a Job has formed the cluster
         apps.start(polling()

@@ -5,7 +5,6 @@ import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredPoll;
-import io.operatorlib.internal.engine.attempt.MissingInput.Held;
 import io.operatorlib.internal.engine.observe.Polled;
 import io.operatorlib.internal.steps.StepName;
 import java.util.List;
@@ -61,18 +60,17 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
         var polls = keepOnly(type -> read.contains(type) && !listings.contains(type));
         return lists.findFailed(seen)
                 .or(() -> polls.findFailed(seen).filter(any -> !expectsFailures))
-                .map(poll -> describe(poll, Held.REPEATS))
-                .or(() -> polls.findPending(seen)
-                        .map(poll -> describe(poll, expectsFailures ? Held.REMOVALS : Held.WRITES)))
-                .or(() -> lists.findPending(seen).map(poll -> describe(poll, Held.REPEATS)));
+                .map(poll -> describe(poll, /* holdsAllWrites= */ false))
+                .or(() -> polls.findPending(seen).map(poll -> describe(poll, !expectsFailures)))
+                .or(() -> lists.findPending(seen).map(poll -> describe(poll, /* holdsAllWrites= */ false)));
     }
 
     private MissingAnswers keepOnly(Predicate<Class<?>> test) {
         return new MissingAnswers(states.stream().filter(test).toList(), listings);
     }
 
-    private static MissingInput describe(Failure poll, Held held) {
-        return new MissingInput(" until " + poll.step() + " has an answer: " + poll.message(), held);
+    private static MissingInput describe(Failure poll, boolean holdsAllWrites) {
+        return new MissingInput(" until " + poll.step() + " has an answer: " + poll.message(), holdsAllWrites);
     }
 
     private Optional<Failure> find(Observed<?, ?> seen, Predicate<Polled> test, String reason) {

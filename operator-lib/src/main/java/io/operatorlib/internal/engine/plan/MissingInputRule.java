@@ -5,7 +5,6 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.MissingInput;
-import io.operatorlib.internal.engine.attempt.MissingInput.Held;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.objects.JobRecord;
 import io.operatorlib.internal.engine.objects.StepTargets;
@@ -39,7 +38,7 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
      * @throws StepRefusedException if it would take a claim from a workload
      */
     Optional<String> findObstacle(Step step) {
-        if ((input.held() == Held.WRITES && writes(step)) || (input.held() != Held.REMOVALS && risksData(step))) {
+        if ((input.holdsAllWrites() && writes(step)) || risksData(step)) {
             return Optional.of("the step waits" + input.until());
         }
         if (step instanceof Step.Delete
@@ -61,7 +60,7 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
 
     /** Tells whether applies may be sent at once, because none of them can have an obstacle. */
     boolean admits(Step.Together group) {
-        return input.held() != Held.WRITES && group.applies().stream().noneMatch(apply -> isWorkload(apply.object()));
+        return !input.holdsAllWrites() && group.applies().stream().noneMatch(apply -> isWorkload(apply.object()));
     }
 
     /** An action without a record is not counted: it must bear a repetition anyway, and the author may mean it to bring the answer. */

@@ -6,9 +6,20 @@ import java.time.Duration;
 
 /** Ends a command in an orderly way when its time is over, or when the process is told to end. */
 public final class Progress {
+    private final String advice;
     private volatile boolean interrupted;
     private long end = Long.MAX_VALUE;
     private Duration limit = Duration.ZERO;
+
+    /** For a limit that the user can raise. */
+    public Progress() {
+        this("allow more time, or look for what is slow");
+    }
+
+    /** @param advice what the user can do when the time is over */
+    public Progress(String advice) {
+        this.advice = advice;
+    }
 
     public void limit(Duration atMost) {
         limit = atMost;
@@ -40,6 +51,6 @@ public final class Progress {
     public SnapshotException timeout() {
         return new SnapshotException(
                 Reason.Timeout,
-                "not finished after " + limit.toSeconds() + " s; allow more time, or look for what is slow");
+                "not finished after " + limit.toSeconds() + " s; " + advice);
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** One thread's connection to the store. It is opened again after a failure, with the present credentials and CAs. */
 final class StoreSession implements AutoCloseable {
     private final Function<Progress, SnapshotStore> opener;
-    private final Progress progress = new Progress();
+    private final Progress progress = new Progress("check the store and the network");
     private @Nullable SnapshotStore store;
 
     StoreSession(Function<Progress, SnapshotStore> opener) {

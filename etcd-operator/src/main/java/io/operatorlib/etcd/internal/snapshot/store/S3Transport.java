@@ -3,6 +3,8 @@ package io.operatorlib.etcd.internal.snapshot.store;
 import java.io.IOException;
 import java.util.HashMap;
 import okhttp3.Request;
+import okhttp3.Response;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -17,7 +19,7 @@ record S3Transport(StoreHttp http) implements SdkHttpClient {
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {
-                var response = http.send(request(execution));
+                var response = send(request(execution));
                 return HttpExecuteResponse.builder()
                         .response(SdkHttpResponse.builder()
                                 .statusCode(response.code())
@@ -33,6 +35,15 @@ record S3Transport(StoreHttp http) implements SdkHttpClient {
                 // only the library's own timeouts call this, and none is set
             }
         };
+    }
+
+    private Response send(Request request) throws IOException {
+        try {
+            return http.send(request);
+        } catch (SnapshotException e) {
+            // as an error of the library, the end of the time reaches the code that knows which server was asked
+            throw e.reason() == SnapshotException.Reason.Timeout ? SdkClientException.create("no time is left", e) : e;
+        }
     }
 
     private static Request request(HttpExecuteRequest execution) {

@@ -2,6 +2,7 @@ package io.operatorlib.etcd.internal.snapshot.store;
 
 import com.google.common.base.Throwables;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -140,11 +141,15 @@ record StoreErrors(String bucket, String where, StoreHttp http, String addressAd
                 return known;
             }
         }
-        if (http.isLate()) {
+        var timeout = http.describeTimeout();
+        if (timeout.isPresent()) {
             return new SnapshotException(
-                    Reason.Timeout,
-                    url + " did not answer in the time that was left; allow more time, or look at the store",
-                    error);
+                    Reason.Timeout, url + " does not answer in time: " + timeout.get() + proxyAdvice(url), error);
+        }
+        String advice = "; check the endpoint and the network" + proxyAdvice(url) + (url.equals(where) ? addressAdvice : "");
+        // its cause is only the socket that the timer has closed
+        if (causes.stream().anyMatch(SocketTimeoutException.class::isInstance)) {
+            return new SnapshotException(Reason.StoreUnavailable, url + " does not answer" + advice, error);
         }
         var cause = Throwables.getRootCause(error);
         String what = cause.getClass().getName() + ": " + quote(cause.getMessage());
@@ -156,8 +161,7 @@ record StoreErrors(String bucket, String where, StoreHttp http, String addressAd
         }
         return new SnapshotException(
                 Reason.StoreUnavailable,
-                url + " cannot be reached, or broke off: " + what + "; check the endpoint and the network"
-                        + proxyAdvice(url) + (url.equals(where) ? addressAdvice : ""),
+                url + " cannot be reached, or broke off: " + what + advice,
                 error);
     }
 

@@ -226,12 +226,12 @@ final class StoreHttp implements AutoCloseable {
         }
     }
 
-    /** Tells whether the time for the command is over. */
-    boolean isLate() {
+    /** Says that the time for the command is over, and what to do; empty if some is left. */
+    Optional<String> describeTimeout() {
         try {
-            return remaining.get().isZero();
+            return remaining.get().isZero() ? Optional.of("no time is left") : Optional.empty();
         } catch (SnapshotException e) {
-            return true;
+            return Optional.ofNullable(e.getMessage());
         }
     }
 

@@ -145,7 +145,7 @@ class EtcdBackupTest {
             schedule(cluster, "\"cron\": \"0 0 1 1 *\", \"maxAgeDays\": 30");
             backUp(sim, cluster);
             assertThat(cluster.kubernetes().list(CRON_JOBS).toString())
-                    .contains("\"--max-age-days\",\"30\",\"--spare=default/once\"");
+                    .contains("\"--max-age-days\",\"30\",\"--spare=default/once\",\"--created=20");
 
             cluster.kubernetes().delete(BACKUPS + "/once");
             sim.pass(Duration.ofSeconds(5));

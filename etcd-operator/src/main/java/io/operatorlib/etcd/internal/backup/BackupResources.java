@@ -157,6 +157,7 @@ public final class BackupResources {
                             seen.meta().namespace() + "/" + other.getMetadata().getName())
                     .sorted()
                     .collect(Collectors.joining(",", "--spare=", "")));
+            source.resource().ifPresent(cluster -> options.add("--created=" + cluster.created()));
         }
         return options;
     }

@@ -23,12 +23,13 @@ import java.util.Optional;
 /**
  * The configuration of an EtcdCluster, which is stored beside its snapshots.
  *
+ * @param created its creation time; empty if it has none
  * @param size the desired number of members; 1 if it is missing
  * @param json a manifest that can be applied: the labels and the spec as the user wrote them, with all fields
  * @param clusterId etcd's, from the status, so only for reports; empty if it has none
  */
 record ClusterCopy(
-        String namespace, String name, String uid, int size, String json, boolean platformIds, String clusterId) {
+        String namespace, String name, String uid, String created, int size, String json, boolean platformIds, String clusterId) {
     private static final TypeToken<Map<String, Object>> LEGACY = new TypeToken<>() {};
 
     /** The clusters, without the fields that change all the time. */
@@ -55,6 +56,7 @@ record ClusterCopy(
                 meta.has("namespace") ? meta.get("namespace").getAsString() : "",
                 meta.get("name").getAsString(),
                 meta.has("uid") ? meta.get("uid").getAsString() : "",
+                meta.get("creationTimestamp") instanceof JsonPrimitive time ? time.getAsString() : "",
                 size == null || !size.isJsonPrimitive() ? 1 : size.getAsInt(),
                 new GsonBuilder().disableHtmlEscaping().create().toJson(copy),
                 meta.has("uid")

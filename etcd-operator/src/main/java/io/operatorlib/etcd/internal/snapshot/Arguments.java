@@ -9,6 +9,8 @@ import io.operatorlib.etcd.internal.snapshot.store.Target;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +61,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             "--keep",
             "--max-age-days",
             "--spare",
+            "--created",
             "--owner",
             "--resource",
             "--keys",
@@ -142,6 +145,14 @@ public record Arguments(String command, Map<String, String> options, Map<String,
 
     public String get(String name) {
         return find(name).orElseThrow(() -> usage("snapshot " + command + " needs " + name));
+    }
+
+    public Optional<Instant> findTime(String name) {
+        try {
+            return find(name).map(Instant::parse);
+        } catch (DateTimeParseException e) {
+            throw usage(name + " is a time with its zone such as 2026-12-24T14:07:30Z, not \"" + get(name) + "\"");
+        }
     }
 
     public boolean has(String name) {

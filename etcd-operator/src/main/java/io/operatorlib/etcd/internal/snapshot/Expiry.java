@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.snapshot;
 
+import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +11,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,10 +24,14 @@ import java.util.stream.Stream;
  * long: it may have started empty, or with the wrong data, by mistake. So does the last one of each continuous backup of that cluster,
  * without which the cluster's last changes would be deleted.
  *
+ * <p>A cluster of the same name in another Kubernetes cluster may share the folder. So the snapshots of another EtcdCluster expire only
+ * if it was a predecessor: its last snapshot is from before this one began, and is itself old enough to expire.
+ *
  * @param counted whether {@code --keep} decides on the snapshots with the owner and the etcd cluster of the new one
  * @param spared the other EtcdBackups that exist, as owners
+ * @param created when the EtcdCluster was created; if that is not known, it counts from its oldest snapshot
  */
-public record Expiry(Duration age, boolean counted, List<String> spared) {
+public record Expiry(Duration age, boolean counted, List<String> spared, Optional<Instant> created) {
     /** Ends the name under which the data from before a restore is stored. No EtcdCluster has a dot in its name. */
     public static final String BEFORE_RESTORE = ".before-restore";
 
@@ -40,14 +48,48 @@ public record Expiry(Duration age, boolean counted, List<String> spared) {
         var catalog = new Catalog(store, last.cluster());
         var snapshots = catalog.list().snapshots();
         var kept = findLastOfEachCluster(catalog, snapshots, last);
+        var forUndo = new Catalog(store, last.cluster() + BEFORE_RESTORE).list().snapshots();
+        var namesakes = findNamesakes(
+                Stream.concat(snapshots.stream(), forUndo.stream())
+                        .map(Catalog.Snapshot::manifest)
+                        .toList(),
+                last);
         var expired = Stream.concat(
                         snapshots.stream().filter(old -> covers(old.manifest(), last) && !kept.contains(old)),
-                        new Catalog(store, last.cluster() + BEFORE_RESTORE).list().snapshots().stream())
+                        forUndo.stream())
+                .filter(old -> !namesakes.contains(old.manifest().clusterId()))
                 .filter(old -> old.manifest().time().isBefore(last.time().minus(age)))
                 .filter(old -> written.getOrDefault(old.key(), Instant.MAX).isBefore(limit))
                 .toList();
         catalog.deleteAll(expired);
         return expired;
+    }
+
+    /** The IDs of the etcd clusters that have run beside this EtcdCluster, or may still run. */
+    private Set<String> findNamesakes(List<Manifest> all, Manifest last) {
+        // a restore changes etcd's ID, and taking the volumes back changes the UID
+        var own = new HashSet<>(Set.of(last.clusterId()));
+        all.stream().filter(any -> identify(any).equals(identify(last))).forEach(any -> own.add(any.clusterId()));
+        var firstSnapshot = all.stream()
+                .filter(any -> own.contains(any.clusterId()))
+                .map(Manifest::time)
+                .reduce(last.time(), Comparators::min);
+        var began = Comparators.min(firstSnapshot, created.orElse(firstSnapshot));
+        var others = all.stream().filter(any -> !own.contains(any.clusterId())).toList();
+        var concurrent = others.stream()
+                // without a UID, a snapshot from after the creation may be this cluster's, from before a restore
+                .filter(any -> any.time().isAfter(any.clusterUid() == null ? firstSnapshot : began)
+                        || any.time().isAfter(last.time().minus(age)))
+                .map(Expiry::identify)
+                .collect(Collectors.toSet());
+        return others.stream()
+                .filter(any -> concurrent.contains(identify(any)))
+                .map(Manifest::clusterId)
+                .collect(Collectors.toSet());
+    }
+
+    private static String identify(Manifest manifest) {
+        return Objects.requireNonNullElse(manifest.clusterUid(), manifest.clusterId());
     }
 
     private Collection<Catalog.Snapshot> findLastOfEachCluster(

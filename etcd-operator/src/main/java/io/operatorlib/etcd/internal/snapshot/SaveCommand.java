@@ -69,7 +69,10 @@ public final class SaveCommand {
     public static JsonObject run(Arguments arguments, Progress progress, ChangeRetention changes) {
         String cluster = arguments.cluster();
         var keep = arguments.number("--keep");
-        var maxAge = arguments.number("--max-age-days");
+        var created = arguments.findTime("--created");
+        var expiry = arguments.number("--max-age-days").stream()
+                .mapToObj(days -> new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare"), created))
+                .findFirst();
         var resource = arguments.find("--resource").map(SaveCommand::read).orElse(null);
         var endpoints = arguments.endpoints();
         var encoding = arguments.readEncoding();
@@ -80,7 +83,7 @@ public final class SaveCommand {
             var saved = command.saveMakingRoom(resource);
             var result = saved.manifest().result(store, saved.key());
             // the snapshot itself is good, whatever fails from here on
-            var owners = command.deleteOld(new Catalog(store, cluster), saved, keep, maxAge, result);
+            var owners = command.deleteOld(new Catalog(store, cluster), saved, keep, expiry, result);
             // an uploader knows the keys without reading all manifests again
             if (!encoding.keys().isEmpty() && !arguments.command().equals("follow")) {
                 command.reportKeys(saved.manifest(), result);
@@ -99,7 +102,7 @@ public final class SaveCommand {
 
     /** Returns the owners that have lost a snapshot. */
     private Set<String> deleteOld(
-            Catalog catalog, Catalog.Snapshot saved, OptionalInt keep, OptionalInt maxAge, JsonObject result) {
+            Catalog catalog, Catalog.Snapshot saved, OptionalInt keep, Optional<Expiry> expiry, JsonObject result) {
         var owners = new TreeSet<String>();
         try {
             if (keep.isPresent()) {
@@ -109,10 +112,9 @@ public final class SaveCommand {
                     owners.add(owner());
                 }
             }
-            maxAge.ifPresent(days -> new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare"))
-                    .run(store, saved)
+            expiry.ifPresent(rule -> rule.run(store, saved)
                     .forEach(old -> Optional.ofNullable(old.manifest().owner()).ifPresent(owners::add)));
-            if (keep.isPresent() || maxAge.isPresent()) {
+            if (keep.isPresent() || expiry.isPresent()) {
                 store.deletionWarning().ifPresent(text -> warn(result, text));
             }
         } catch (SnapshotException e) {

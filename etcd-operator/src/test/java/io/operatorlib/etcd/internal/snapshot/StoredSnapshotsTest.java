@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ final class StoredSnapshotsTest {
     private final Path folder;
     private final FolderStore store;
     private long revision;
+    private @Nullable String uid;
 
     StoredSnapshotsTest(@TempDir Path folder) {
         this.folder = folder;
@@ -50,7 +52,7 @@ final class StoredSnapshotsTest {
                 "",
                 null,
                 owner,
-                null,
+                uid,
                 null,
                 null);
         String key = Catalog.newKey(cluster, day(day));
@@ -79,7 +81,7 @@ final class StoredSnapshotsTest {
         var old = put("shop/" + cluster, owner, id, day, true);
         revision = Revisions.at(day(2), 0);
 
-        new Expiry(Duration.ofDays(30), true, List.of("shop/monthly"))
+        new Expiry(Duration.ofDays(30), true, List.of("shop/monthly"), Optional.empty())
                 .run(store, put("shop/db", "shop/nightly", "new", 100, true));
 
         assertThat(store.get(old.key()).isPresent()).as(what).isEqualTo(stays);
@@ -87,7 +89,7 @@ final class StoredSnapshotsTest {
 
     @Test
     void nothingExpiresAfterAnUnverifiedSnapshotOrByAWrongClock() throws IOException {
-        var expiry = new Expiry(Duration.ofDays(30), false, List.of());
+        var expiry = new Expiry(Duration.ofDays(30), false, List.of(), Optional.empty());
         var old = put("shop/db", "shop/nightly", "a", 1, true);
         var ahead = put("shop/db", "shop/nightly", "a", 100, true);
         Files.setLastModifiedTime(folder.resolve(ahead.key()), FileTime.from(day(2)));
@@ -109,7 +111,7 @@ final class StoredSnapshotsTest {
         put("shop/db", "shop/nightly", "empty", 99, true);
         revision = restored ? Revisions.at(day(99), 0) : 0;
 
-        new Expiry(Duration.ofDays(30), true, List.of()).run(store, put("shop/db", "shop/nightly", "new", 100, true));
+        new Expiry(Duration.ofDays(30), true, List.of(), Optional.empty()).run(store, put("shop/db", "shop/nightly", "new", 100, true));
 
         assertThat(store.get(older.key())).isEmpty();
         assertThat(store.get(last.key())).isPresent();
@@ -125,12 +127,55 @@ final class StoredSnapshotsTest {
         String last = putChanges(2, 9);
         var saved = put("shop/db", "shop/nightly", "b", 100, true);
 
-        assertThat(new Expiry(Duration.ofDays(30), true, List.of()).run(store, saved))
+        assertThat(new Expiry(Duration.ofDays(30), true, List.of(), Optional.empty()).run(store, saved))
                 .containsExactlyInAnyOrder(older, withoutChanges);
         Retention.deleteAbandoned(store, saved, "shop/hourly");
 
         assertThat(store.get(early)).isEmpty();
         assertThat(List.of(base.key(), last)).allMatch(key -> store.get(key).isPresent());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            a namesake that runs,                  other, 99, 50, true
+            one that has ended since,              other, 60, 50, true
+            one without a snapshot since,          other, 98, 99, true
+            one without a UID,                     ,      60, 50, true
+            the deleted cluster,                   other, 40, 50, false
+            the deleted cluster without a UID,     ,      40, 50, false
+            this cluster before its restore,       own,   99, 0,  false
+            """)
+    void onlyTheSnapshotsAndChangesOfPredecessorsExpire(
+            String what, @Nullable String otherUid, int lastDay, int created, boolean stay) throws IOException {
+        uid = otherUid;
+        var old = put("shop/db", "shop/hourly", "a", 1, true);
+        var forUndo = put("shop/db.before-restore", "snapshot save", "a", 2, true);
+        put("shop/db", "shop/hourly", "a", lastDay, true);
+        String changes = putChanges(1, 9);
+        uid = "own";
+        if (otherUid == null) {
+            put("shop/db", "shop/nightly", "b", created, true);
+        }
+        var saved = put("shop/db", "shop/nightly", "b", 100, true);
+
+        new Expiry(Duration.ofDays(30), true, List.of(), Optional.of(day(created))).run(store, saved);
+        Retention.deleteAbandoned(store, saved, "shop/hourly");
+
+        assertThat(List.of(old.key(), forUndo.key(), changes))
+                .as(what)
+                .allMatch(key -> store.get(key).isPresent() == stay);
+    }
+
+    @Test
+    void theSnapshotsOfAClusterThatWasTakenBackExpireAsItsOwn() throws IOException {
+        uid = "deleted";
+        var old = put("shop/db", "shop/nightly", "a", 1, true);
+        put("shop/db", "shop/nightly", "a", 98, true);
+        uid = "own";
+
+        assertThat(new Expiry(Duration.ofDays(30), false, List.of(), Optional.of(day(99)))
+                        .run(store, put("shop/db", "shop/nightly", "a", 100, true)))
+                .containsExactly(old);
     }
 
     private String putChanges(int after, int last) {

@@ -10,8 +10,6 @@ import io.operatorlib.etcd.internal.snapshot.FetchCommand;
 import io.operatorlib.etcd.internal.snapshot.Progress;
 import io.operatorlib.etcd.internal.snapshot.SaveCommand;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 
 /** {@code snapshot list}: what the store has, and what a restore would choose from it. */
 public final class ListCommand {
@@ -23,7 +21,7 @@ public final class ListCommand {
                 .find("--to")
                 .map(StateSearch::parseTarget)
                 .orElse(new StateRequest.NewestSnapshot(
-                        arguments.find("--created").map(ListCommand::parseCreation)));
+                        arguments.findTime("--created")));
         try (var store = arguments.target("--target").open(arguments.store(progress))) {
             var search = new StateSearch(arguments, progress, store, state, arguments.find("--snapshot"));
             var stored = search.list();
@@ -49,15 +47,6 @@ public final class ListCommand {
                     .ifPresent(
                             denial -> SaveCommand.warn(result, "the changes were not listed: " + denial.getMessage()));
             return result;
-        }
-    }
-
-    private static Instant parseCreation(String text) {
-        try {
-            return Instant.parse(text);
-        } catch (DateTimeParseException e) {
-            throw Arguments.usage(
-                    "--created is a time with its zone such as 2026-12-24T14:07:30Z, not \"" + text + "\"");
         }
     }
 

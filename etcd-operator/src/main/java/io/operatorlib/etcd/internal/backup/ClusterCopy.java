@@ -29,7 +29,14 @@ import java.util.Optional;
  * @param clusterId etcd's, from the status, so only for reports; empty if it has none
  */
 record ClusterCopy(
-        String namespace, String name, String uid, String created, int size, String json, boolean platformIds, String clusterId) {
+        String namespace,
+        String name,
+        String uid,
+        String created,
+        int size,
+        String json,
+        boolean platformIds,
+        String clusterId) {
     private static final TypeToken<Map<String, Object>> LEGACY = new TypeToken<>() {};
 
     /** The clusters, without the fields that change all the time. */

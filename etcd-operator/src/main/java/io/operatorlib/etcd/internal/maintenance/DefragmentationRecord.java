@@ -58,10 +58,23 @@ record DefragmentationRecord(
      * @param free space in it before
      * @param request the value of {@code defragmentAt} that it serves; empty if there is none
      * @param sent whether etcd is known to have got the request
+     * @param error why the request has failed; null if it has not, or if that is not known
      */
-    record Attempt(String member, String process, long deadline, long size, long free, String request, boolean sent) {
+    record Attempt(
+            String member,
+            String process,
+            long deadline,
+            long size,
+            long free,
+            String request,
+            boolean sent,
+            @Nullable String error) {
         Attempt asSent() {
-            return new Attempt(member, process, deadline, size, free, request, true);
+            return new Attempt(member, process, deadline, size, free, request, true, null);
+        }
+
+        Attempt withError(String text) {
+            return new Attempt(member, process, deadline, size, free, request, sent, text);
         }
     }
 

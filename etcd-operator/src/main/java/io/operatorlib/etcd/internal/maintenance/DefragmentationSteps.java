@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.maintenance;
 
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter.Priority;
@@ -14,6 +15,7 @@ import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -44,6 +46,17 @@ final class DefragmentationSteps {
     static boolean goesOn(DefragmentationRecord.Attempt attempt, MemberInventory inventory) {
         return attempt.process().equals(process(attempt.member(), inventory))
                 && inventory.now().getEpochSecond() < attempt.deadline();
+    }
+
+    /** The record with the error of a request that has just failed; empty if none has. */
+    static Optional<DefragmentationRecord> findError(ClusterView view) {
+        if (!(view.lastOutcome() instanceof Outcome.Failed failed)) {
+            return Optional.empty();
+        }
+        var record = DefragmentationRecord.of(view.seen());
+        return Optional.ofNullable(record.attempt())
+                .filter(attempt -> failed.step().endsWith(MaintenanceAction.Defragment.describe(attempt.member())))
+                .map(attempt -> record.with(attempt.withError(failed.message())));
     }
 
     private static String process(String member, MemberInventory inventory) {
@@ -87,7 +100,8 @@ final class DefragmentationSteps {
                     attempt,
                     attempt.sent()
                             ? "its database has not shrunk; see its log, and whether its disk is full"
-                            : "etcd has refused the request, or has not got it");
+                            : Objects.requireNonNullElse(
+                                    attempt.error(), "etcd has refused the request, or has not got it"));
         }
         String what = "defragmented " + attempt.member() + " from " + Space.text(attempt.size()) + " to "
                 + Space.text(after.size());
@@ -165,7 +179,8 @@ final class DefragmentationSteps {
                 space.size(),
                 space.free(),
                 request,
-                false);
+                false,
+                null);
         var membership = view.membership();
         return store(record.with(attempt))
                 .run(new MaintenanceAction.Defragment(

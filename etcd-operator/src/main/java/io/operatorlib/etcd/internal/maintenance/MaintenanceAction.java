@@ -31,9 +31,13 @@ public sealed interface MaintenanceAction extends ExternalAction {
      */
     record Defragment(long clusterId, List<Long> expected, long id, String name, long deadline)
             implements MaintenanceAction {
+        static String describe(String member) {
+            return "Defragment[" + member + "]";
+        }
+
         @Override
         public String toString() {
-            return "Defragment[" + name + "]";
+            return describe(name);
         }
     }
 

@@ -89,8 +89,16 @@ public final class MaintenanceSteps {
         return new RequestSteps(view, Optional.empty()).propose();
     }
 
+    /** Stores the error of a defragmentation, which the next reconcile no longer sees. It is reported when the sizes are known. */
+    public static Contribution storeError(ClusterView view) {
+        return DefragmentationSteps.findError(view)
+                .map(record ->
+                        Contribution.of(Plan.<ClusterStatus>withoutStatus().patch(view.map(), record.stored())))
+                .orElse(Contribution.NONE);
+    }
+
     public static Contribution of(ClusterView view) {
-        var record = DefragmentationRecord.of(view.seen());
+        var record = DefragmentationSteps.findError(view).orElseGet(() -> DefragmentationRecord.of(view.seen()));
         var attempt = record.attempt();
         if (view.members().isEmpty() || !view.hasFormed()) {
             // while its only member is defragmented, a cluster does not answer

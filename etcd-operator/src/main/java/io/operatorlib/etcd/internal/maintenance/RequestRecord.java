@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * annotation of the bootstrap record before anything is done for a request. The kubectl plugin reads it too.
  *
  * @param accepted by the name of the field in {@code spec.maintenance.requests}
- * @param refused the times in the spec that are refused or have no effect, as written, by the same names; null if there are none
+ * @param refused the values in the spec that are refused or have no effect, as written, by the same names; null if there are none
  */
 record RequestRecord(
         Map<String, Accepted> accepted, @Nullable Map<String, String> refused) {
@@ -47,14 +47,18 @@ record RequestRecord(
                         !last.subjects().isEmpty() && request.value(spec).equals(Optional.of(last.value())));
     }
 
+    boolean refuses(Request request, String text) {
+        return refused != null && text.equals(refused.get(request.field()));
+    }
+
     RequestRecord with(Request request, String value, List<String> subjects) {
         var all = new TreeMap<>(accepted);
         all.put(request.field(), new Accepted(value, subjects));
         return new RequestRecord(all, refused);
     }
 
-    RequestRecord withRefused(Map<String, String> times) {
-        return new RequestRecord(accepted, times.isEmpty() ? null : times);
+    RequestRecord withRefused(Map<String, String> values) {
+        return new RequestRecord(accepted, values.isEmpty() ? null : values);
     }
 
     /** A merge patch that stores it. */

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -49,10 +51,10 @@ final class RequestSteps {
     private final DefragmentationRecord defragmentations;
     private final List<String> reports = new ArrayList<>();
     private final Map<String, String> refused = new TreeMap<>();
+    private final Set<State> states = EnumSet.of(State.Completed);
     private RequestRecord record;
     private Plan<ClusterStatus> plan = Plan.withoutStatus();
     private Contribution proposed = Contribution.NONE;
-    private State state = State.Completed;
 
     /** @param cluster empty while nothing may be done */
     RequestSteps(ClusterView view, Optional<MaintainedCluster> cluster) {
@@ -94,6 +96,7 @@ final class RequestSteps {
     }
 
     private Condition condition(String more) {
+        var state = Collections.max(states);
         return Condition.of(CONDITION, state == State.Completed, state.name(), String.join("; ", reports) + more);
     }
 
@@ -143,21 +146,28 @@ final class RequestSteps {
                         || (view.hasFormed() && view.record().formed().contains(name)));
     }
 
-    /** The name may be mistyped, or be that of a member which was replaced before the EtcdCluster was created again. */
+    /** The name is mistyped, unless its request has ended or was in the manifest from which the EtcdCluster was created again. */
     private void withoutMember(String member, Optional<String> last) {
-        String text = name(Request.REPLACE, member) + " names no voting member";
-        report(State.Completed, text + ", or one that has been replaced");
-        if (cluster.isPresent() && !last.equals(Optional.of(member))) {
-            record = record.with(Request.REPLACE, member, List.of());
-            plan = plan.warningEvent(
-                    "RequestIgnored",
-                    text + ". The members are "
-                            + String.join(", ", cluster.get().names()));
+        String name = name(Request.REPLACE, member);
+        boolean wasRefused = stored.refuses(Request.REPLACE, member);
+        if (last.equals(Optional.of(member)) || (view.meta().generation() == 1 && !wasRefused)) {
+            report(State.Completed, name + " names no voting member, or one that has been replaced");
+            if (cluster.isPresent()) {
+                record = record.with(Request.REPLACE, member, List.of());
+            }
+            return;
+        }
+        String text = name + " names no voting member. Correct or remove it"
+                + cluster.map(known -> ": the members are " + String.join(", ", known.names()))
+                        .orElse("");
+        refuse(Request.REPLACE, State.Refused, text);
+        if (cluster.isPresent() && !wasRefused) {
+            plan = plan.warningEvent("RequestIgnored", text);
         }
     }
 
     private boolean mayMoveLeader() {
-        return state != State.InProgress
+        return !states.contains(State.InProgress)
                 && !defragmentations.isBusy()
                 && view.isAtRest()
                 && cluster.flatMap(MaintainedCluster::leader).isPresent();
@@ -274,6 +284,6 @@ final class RequestSteps {
 
     private void report(State of, String text) {
         reports.add(text);
-        state = of.compareTo(state) > 0 ? of : state;
+        states.add(of);
     }
 }

@@ -121,7 +121,7 @@ sealed interface Lifecycle {
     record Observing() implements Lifecycle {
         @Override
         public List<Contribution> ask(ClusterView view) {
-            return List.of(ClaimUpkeep.protect(view));
+            return List.of(ClaimUpkeep.protect(view), MaintenanceSteps.storeError(view));
         }
 
         @Override

@@ -49,8 +49,6 @@ public final class Progress {
     }
 
     public SnapshotException timeout() {
-        return new SnapshotException(
-                Reason.Timeout,
-                "not finished after " + limit.toSeconds() + " s; " + advice);
+        return new SnapshotException(Reason.Timeout, "not finished after " + limit.toSeconds() + " s; " + advice);
     }
 }

@@ -71,7 +71,8 @@ public final class SaveCommand {
         var keep = arguments.number("--keep");
         var created = arguments.findTime("--created");
         var expiry = arguments.number("--max-age-days").stream()
-                .mapToObj(days -> new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare"), created))
+                .mapToObj(
+                        days -> new Expiry(Duration.ofDays(days), keep.isPresent(), arguments.list("--spare"), created))
                 .findFirst();
         var resource = arguments.find("--resource").map(SaveCommand::read).orElse(null);
         var endpoints = arguments.endpoints();

@@ -12,6 +12,7 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.ExternalState;
+import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Membership;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The decisions of maintenance, and what they tell the user. The leader is db-c. */
 final class MaintenanceStepsTest {
@@ -345,12 +347,91 @@ final class MaintenanceStepsTest {
             'moveLeaderAt':'2030-01-01T00:00:00Z','moveLeaderTo':'db-x' | ""               | False Refused
             'restartAt':'2030-01-01T00:00:00Z'                          | create Pod       | False InProgress
             'replaceMember':'db-b'                                      | create Pod       | False InProgress
-            'replaceMember':'db-x'                                      | ""               | True Completed
             """)
     void aRequestIsCarriedOutOrAnswered(String requests, String action, String condition) {
         var cluster = cluster(",'maintenance':{'requests':{" + requests + "}}", 1, 1);
         assertThat(action(cluster).replaceAll(" [0-9a-f]+]", "")).isEqualTo(action);
         assertThat(cluster.reason("RequestsCompleted")).isEqualTo(condition);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailedDefragmentationQuotesEtcd(boolean pollIsPending) {
+        var cluster = cluster(",'maintenance':{'requests':{'defragmentAt':'2030-01-01T00:00:00Z'}}", 1, 1);
+        assertThat(action(cluster)).isEqualTo("Defragment[db-a]");
+        cluster.maps
+                .get(0)
+                .getMetadata()
+                .getAnnotations()
+                .compute(
+                        DefragmentationRecord.ANNOTATION,
+                        (key, json) -> json.replace("\"sent\":true", "\"sent\":false"));
+        var step = Plan.withoutStatus().run(new MaintenanceAction.Defragment(0, List.of(), 0, "db-a", 0));
+        cluster.lastOutcome = Outcome.Failed.of(step, Outcome.Cause.ACTION_FAILED, "EtcdRefused", "no space left");
+        if (pollIsPending) {
+            var known = cluster.membership;
+            cluster.membership = ExternalState.pending("polling");
+            apply(cluster, cluster.plan());
+            cluster.membership = known;
+            cluster.lastOutcome = new Outcome.Done();
+        }
+
+        assertThat(warnings(cluster)).singleElement().asString().endsWith("no space left");
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.message("RequestsCompleted")).contains("no space left");
+    }
+
+    private static String replace(ClusterFixture cluster, String member) {
+        cluster.edited(spec(",'maintenance':{'requests':{'replaceMember':'" + member + "'}}")).generation++;
+        assertThat(action(cluster)).isEmpty();
+        return cluster.reason("RequestsCompleted");
+    }
+
+    @Test
+    void aMistypedMemberIsRefusedWithTheNamesToChooseFrom() {
+        var cluster = cluster("", 1, 1);
+
+        assertThat(replace(cluster, "db-x")).isEqualTo("False Refused");
+        assertThat(cluster.message("RequestsCompleted")).contains("db-a, db-b, db-c");
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(warnings(cluster)).as("the Event is not repeated").isEmpty();
+
+        cluster.generation = 1;
+        assertThat(cluster.reason("RequestsCompleted"))
+                .as("after a restore by Velero")
+                .isEqualTo("False Refused");
+    }
+
+    @Test
+    void aReplacementThatHasEndedStaysCompletedAlsoAfterAMistakeIsReverted() {
+        var cluster = cluster("", 1, 1);
+        cluster.maps
+                .get(0)
+                .getMetadata()
+                .putAnnotationsItem(
+                        RequestRecord.ANNOTATION, "{accepted: {replaceMember: {value: db-gone, subjects: []}}}");
+
+        assertThat(replace(cluster, "db-gone")).isEqualTo("True Completed");
+        assertThat(replace(cluster, "db-x")).isEqualTo("False Refused");
+        assertThat(replace(cluster, "db-gone")).isEqualTo("True Completed");
+    }
+
+    @Test
+    void aReplacementInTheManifestOfARecreatedClusterStaysCompleted() {
+        var cluster = cluster(",'maintenance':{'requests':{'replaceMember':'db-gone'}}", 1, 1);
+
+        assertThat(action(cluster)).isEmpty();
+        assertThat(cluster.reason("RequestsCompleted")).isEqualTo("True Completed");
+        assertThat(replace(cluster, "db-gone")).as("after an edit").isEqualTo("True Completed");
+    }
+
+    @Test
+    void theLeaderMovesLastAlsoBesideARefusedRequest() {
+        String requests = "'replaceMember':'db-x','restartAt':'%1$s','moveLeaderAt':'%1$s'";
+        var cluster = cluster(",'maintenance':{'requests':{" + requests.formatted("2030-01-01T00:00:00Z") + "}}", 1, 1);
+        cluster.generation++;
+
+        assertThat(cluster.message("RequestsCompleted")).contains("moveLeaderAt 2030-01-01T00:00:00Z waits");
     }
 
     @ParameterizedTest

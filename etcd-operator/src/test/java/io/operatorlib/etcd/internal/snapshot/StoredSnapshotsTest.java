@@ -111,7 +111,8 @@ final class StoredSnapshotsTest {
         put("shop/db", "shop/nightly", "empty", 99, true);
         revision = restored ? Revisions.at(day(99), 0) : 0;
 
-        new Expiry(Duration.ofDays(30), true, List.of(), Optional.empty()).run(store, put("shop/db", "shop/nightly", "new", 100, true));
+        new Expiry(Duration.ofDays(30), true, List.of(), Optional.empty())
+                .run(store, put("shop/db", "shop/nightly", "new", 100, true));
 
         assertThat(store.get(older.key())).isEmpty();
         assertThat(store.get(last.key())).isPresent();

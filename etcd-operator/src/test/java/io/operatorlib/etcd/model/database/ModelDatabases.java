@@ -35,6 +35,7 @@ public final class ModelDatabases {
     private long revision = 1;
     private boolean alarm;
     private boolean diskFails;
+    private boolean diskIsFull;
     private int attempts;
     private int compactions;
 
@@ -78,6 +79,11 @@ public final class ModelDatabases {
     /** Makes each defragmentation fail at its end, or work again. */
     public void diskFails(boolean whether) {
         diskFails = whether;
+    }
+
+    /** Makes each defragmentation fail at once, or work again. */
+    public void diskIsFull(boolean whether) {
+        diskIsFull = whether;
     }
 
     public long inUse() {
@@ -141,6 +147,9 @@ public final class ModelDatabases {
         }
         if (voters > 1 && model.canRead(member) && model.leadsFor(member, UNNOTICED)) {
             model.violation("I35: " + member + " was defragmented while it was the leader");
+        }
+        if (diskIsFull) {
+            throw new EtcdException(EtcdException.Reason.REFUSED, "write db.tmp: no space left on device");
         }
         var duration = Duration.ofMillis(10 + inUse() * 1000 / BYTES_PER_SECOND);
         attempts++;

@@ -210,6 +210,17 @@ class EtcdMaintenanceTest {
     }
 
     @Test
+    void aRequestThatFailsOnAFullDiskQuotesEtcd() {
+        play(1, true, "2Gi", user -> {
+            user.databases().diskIsFull(true);
+            user.request("defragmentAt");
+            user.sees("RequestsCompleted", "no space left on device");
+            user.databases().diskIsFull(false);
+            user.awaitRequests();
+        });
+    }
+
+    @Test
     void aMemberThatIsToBeReplacedNeedNotAnswer() {
         play(3, true, "2Gi", user -> {
             var broken = user.members().stream()
@@ -318,15 +329,22 @@ class EtcdMaintenanceTest {
                         cluster -> cluster.isComplete()
                                 && cluster.state().condition("Ready").contains("AllServing")
                                 && !cluster.model().databases().hasAlarm()
-                                && !cluster.state()
-                                        .condition("RequestsCompleted")
-                                        .startsWith("False"));
+                                && !isOpen(cluster.state().condition("RequestsCompleted")));
         var chaos =
                 Chaos.of(Samples.size(Chaos.SEEDS, 1, 12)).faults(4).edits(4).over(Duration.ofMinutes(2));
         System.out.println(chaos.play(EtcdFaults.ofProcesses(scenario)
                         .fault(EtcdFaults.aPodAndItsData())
                         .quietFor(Duration.ofSeconds(30)))
                 .line());
+    }
+
+    /** A fault can remove a member before the request for its replacement is accepted. That request is then refused. */
+    private static boolean isOpen(String condition) {
+        return condition.startsWith("False")
+                && !(condition.startsWith("False Refused: replaceMember")
+                        && !condition.contains(" waits")
+                        && !condition.contains(" wait,")
+                        && !condition.contains(" is carried out"));
     }
 
     private static Consumer<TestCluster> as(Consumer<Administrator> deed) {

@@ -216,19 +216,19 @@ abstract class RequestCommand extends ChangeCommand {
 
     /** The reason of the condition sums up all requests, so only the record tells the state of one. */
     private State findState(Doc cluster) {
+        var requests = cluster.at(REQUESTS);
+        if (requests.text(field).equals(findRecorded("refused").text())) {
+            return State.REFUSED;
+        }
         var accepted = findRecorded("accepted");
         boolean ended = accepted.list("subjects").isEmpty();
         if (this instanceof Replace) {
-            String member = cluster.at(REQUESTS).text(field);
+            String member = requests.text(field);
             // a cancelled replacement has ended too, and can be requested again
             boolean replaced = accepted.is("value", member)
                     && ended
                     && !Resources.listVoters(cluster).contains(member);
             return replaced || hasCompletedAll(cluster) ? State.DONE : State.OPEN;
-        }
-        var requests = cluster.at(REQUESTS);
-        if (requests.text(field).equals(findRecorded("refused").text())) {
-            return State.REFUSED;
         }
         return ended && requests.time(field).equals(accepted.time("value")) ? State.DONE : State.OPEN;
     }

@@ -429,6 +429,18 @@ class ChangeCommandTest {
     }
 
     @Test
+    void aMistypedReplacementIsOverwritten() {
+        host.set(DB, "spec.maintenance.requests.replaceMember", "db-x");
+        refuse("replaceMember");
+        host.onSleep = () -> {
+            accept("Completed", "replaceMember", "db-a");
+            host.set(DB, "status.members", List.of(Map.of("name", "db-d", "role", "Voter")));
+        };
+
+        assertThat(host.expect(0, "replace db db-a")).contains("Done: replaceMember db-a");
+    }
+
+    @Test
     void aMemberThatIsStillListedHasNotBeenReplaced() {
         host.onSleep = () -> host.report(
                 DB,

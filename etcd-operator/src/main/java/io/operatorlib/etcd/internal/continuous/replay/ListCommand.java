@@ -20,8 +20,7 @@ public final class ListCommand {
         var state = arguments
                 .find("--to")
                 .map(StateSearch::parseTarget)
-                .orElse(new StateRequest.NewestSnapshot(
-                        arguments.findTime("--created")));
+                .orElse(new StateRequest.NewestSnapshot(arguments.findTime("--created")));
         try (var store = arguments.target("--target").open(arguments.store(progress))) {
             var search = new StateSearch(arguments, progress, store, state, arguments.find("--snapshot"));
             var stored = search.list();

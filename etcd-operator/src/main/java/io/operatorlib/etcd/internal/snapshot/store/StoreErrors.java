@@ -146,7 +146,8 @@ record StoreErrors(String bucket, String where, StoreHttp http, String addressAd
             return new SnapshotException(
                     Reason.Timeout, url + " does not answer in time: " + timeout.get() + proxyAdvice(url), error);
         }
-        String advice = "; check the endpoint and the network" + proxyAdvice(url) + (url.equals(where) ? addressAdvice : "");
+        String advice =
+                "; check the endpoint and the network" + proxyAdvice(url) + (url.equals(where) ? addressAdvice : "");
         // its cause is only the socket that the timer has closed
         if (causes.stream().anyMatch(SocketTimeoutException.class::isInstance)) {
             return new SnapshotException(Reason.StoreUnavailable, url + " does not answer" + advice, error);
@@ -160,9 +161,7 @@ record StoreErrors(String bucket, String where, StoreHttp http, String addressAd
                     error);
         }
         return new SnapshotException(
-                Reason.StoreUnavailable,
-                url + " cannot be reached, or broke off: " + what + advice,
-                error);
+                Reason.StoreUnavailable, url + " cannot be reached, or broke off: " + what + advice, error);
     }
 
     private String proxyAdvice(String url) {

@@ -37,7 +37,17 @@ final class SilentStoreTest {
         var keys = Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "key");
         return Target.parse("s3://backups")
                 .open(new StoreOptions(
-                        URI.create(address), "eu", true, null, null, null, null, null, false, keys, progress::remaining));
+                        URI.create(address),
+                        "eu",
+                        true,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        false,
+                        keys,
+                        progress::remaining));
     }
 
     @Test

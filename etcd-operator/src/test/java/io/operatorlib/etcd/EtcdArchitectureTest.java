@@ -1,5 +1,6 @@
 package io.operatorlib.etcd;
 
+import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -323,6 +324,7 @@ final class EtcdArchitectureTest {
                         "MaintenanceAction",
                         "DisarmCorrupt",
                         "RestoredMember",
+                        "UnchangedMembers",
                         // before and after the reconciler
                         "MissingObjects",
                         "DeletionProtection");
@@ -418,6 +420,7 @@ final class EtcdArchitectureTest {
                         VersionObserver.class,
                         MembershipActionHandler.class,
                         RestoredMember.class,
+                        UnchangedMembers.class,
                         Survivors.class,
                         ComparisonObserver.class,
                         DisarmCorrupt.class,

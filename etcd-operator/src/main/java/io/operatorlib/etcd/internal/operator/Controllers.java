@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.operator;
 
+import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -134,6 +135,7 @@ public final class Controllers {
                 .handles(ChangeUsers.class, new ChangeUsers.Handler(etcd))
                 .handles(EtcdAct.class, new MembershipActionHandler(etcd))
                 .handles(RestoredMember.class, new RestoredMember.Handler(etcd))
+                .handles(UnchangedMembers.class, new UnchangedMembers.Handler(etcd))
                 .gauges(ClusterGauges::of));
         return TakeBack.watchedBy(clusters.looksUp(V1ConfigMap.class, RequestLabels::nameBegunRestore)
                         .looksUp(V1ConfigMap.class, RequestLabels::nameUpgradeSnapshot))

@@ -49,38 +49,10 @@ final class RecoveryChoice implements SourceChoice {
         return claims.stream().map(pods::name).toList();
     }
 
-    /** Why a recovery must end; empty unless the cluster has a quorum, and with it perhaps further writes. */
-    static Optional<ProgramResult.Failed> findRefusal(RestoreTarget target, RestoreRequest request) {
-        // the readiness probe is a quorum read, so pods show a quorum that the operator cannot ask
-        boolean ready = target.record().hasFormed()
-                && target.view().endpoints().size()
-                        >= Quorum.of(target.record().formed().size());
-        return request.spec().isFromBestVolume() && (ready || !target.serving().isEmpty())
-                ? Optional.of(new ProgramResult.Failed(
-                        "ClusterHasQuorum", "the cluster has a quorum, so it needs no recovery"))
-                : Optional.empty();
-    }
-
-    /** Members whose pods and claims are being deleted can still vote for seconds, after the status has advised a recovery. */
-    private boolean isQuorumEnding() {
-        var voters = target.record().formed();
-        long staying = voters.stream()
-                .filter(name -> target.inventory().keptOnVolume(name)
-                        || target.pod(name).filter(pod -> !pod.terminating()).isPresent())
-                .count();
-        return target.record().hasFormed() && staying < Quorum.of(voters.size());
-    }
-
     @Override
     public Plan<ClusterStatus> plan(
             Function<RestoreSource, RestoringMember> member,
             BiFunction<RestoreSource, String, Plan<ClusterStatus>> begin) {
-        var refusal = findRefusal(target, request);
-        if (refusal.isPresent()) {
-            return isQuorumEnding()
-                    ? request.hold("the recovery begins when the members that are being deleted have stopped")
-                    : request.refuse(Plan.withoutStatus(), refusal.get());
-        }
         var unread =
                 claims.stream().filter(claim -> pods.reading(claim).isEmpty()).toList();
         var best = claims.stream()

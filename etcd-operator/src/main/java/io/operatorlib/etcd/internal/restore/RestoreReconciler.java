@@ -298,6 +298,9 @@ public final class RestoreReconciler {
         if (seen.spec().undo() != null) {
             return "writes since the EtcdRestore " + seen.spec().undo();
         }
+        if (request.filter(RestoreRequest::hadQuorumAtStart).isPresent()) {
+            return "writes that the member did not have when it was copied, including all writes during the restore";
+        }
         return seen.spec().readsStore()
                 ? "writes after the snapshot"
                 : "writes that the member did not have, which may be the last ones before the quorum was lost";

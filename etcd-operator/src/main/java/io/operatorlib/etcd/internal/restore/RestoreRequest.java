@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.restore;
 
+import com.google.common.primitives.Longs;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -84,6 +85,11 @@ public record RestoreRequest(
 
     /** On a request that has replaced the data: the EtcdRestore that did not wait until all members had joined. */
     private static final String SUPERSEDED = EtcdCluster.GROUP + "/superseded-by";
+
+    /** On the request of a {@link Recovery} that has begun: {@link #QUORUM}, or the latest revision that a member had then. */
+    private static final String START = EtcdCluster.GROUP + "/recovery-start";
+
+    private static final String QUORUM = "quorum";
 
     /** Covers a clock that is set to the local time of a nearby zone. */
     private static final Duration LARGEST_CLOCK_ERROR = Duration.ofHours(3);
@@ -250,6 +256,22 @@ public record RestoreRequest(
     /** What the controller of clusters waits for; empty if it has named nothing. */
     Optional<String> held() {
         return Optional.ofNullable(annotations.get(HELD));
+    }
+
+    boolean hadQuorumAtStart() {
+        return QUORUM.equals(annotations.get(START));
+    }
+
+    Optional<Long> revisionAtStart() {
+        return Optional.ofNullable(annotations.get(START)).map(Longs::tryParse);
+    }
+
+    Plan<ClusterStatus> recordQuorumAtStart() {
+        return Plan.<ClusterStatus>withoutStatus().patch(named(), BootstrapRecord.annotate(START, QUORUM));
+    }
+
+    Plan<ClusterStatus> recordRevisionAtStart(long revision) {
+        return Plan.<ClusterStatus>withoutStatus().patch(named(), BootstrapRecord.annotate(START, Long.toString(revision)));
     }
 
     /** Records what the restore waits for. */

@@ -160,6 +160,10 @@ public final class RestoreSteps {
         if (problem.isPresent() || operatorImage.isEmpty()) {
             return asked.hold(problem.map(RestoreRequest::ofCluster).orElse(OperatorImage.UNKNOWN));
         }
+        var obstacle = new Recovery(target, asked).findObstacle();
+        if (obstacle.isPresent()) {
+            return obstacle.get();
+        }
         return choice.map(any -> any.plan(
                         source -> new RestoringMember(view.seen(), draft(asked, source, null)),
                         (source, origin) -> begin(asked, source, origin)))
@@ -189,6 +193,7 @@ public final class RestoreSteps {
 
     private Plan<ClusterStatus> begin(RestoreRequest request, RestoreSource source, @Nullable String origin) {
         return request.release()
+                .and(new Recovery(target, request).recordStart())
                 .patch(map, draft(request, source, origin).begin())
                 .event("RestoreBegun", "a new member restores the data of the EtcdRestore " + request.restore());
     }

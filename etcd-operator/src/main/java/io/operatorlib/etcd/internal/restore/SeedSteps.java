@@ -66,6 +66,10 @@ final class SeedSteps {
                 || (pod.filter(PodView::ready).isEmpty() && needsOtherSettings(request))) {
             return Contribution.of(abandon());
         }
+        var recovery = new Recovery(target, request);
+        if (recovery.isOutdated(attempt)) {
+            return Contribution.of(recovery.recordRevision().and(abandon()));
+        }
         var refusal = refusal(request, attempt);
         if (refusal.filter(why -> restsOnTheClockAlone(why, request)).isPresent()
                 && trouble(request, attempt).isEmpty()) {
@@ -149,7 +153,7 @@ final class SeedSteps {
 
     /** Why a restore ends without a change of the cluster; empty if it goes on. */
     private Optional<ProgramResult.Failed> refusal(RestoreRequest request, Optional<RestoreAttempt> attempt) {
-        var refusal = attempt.flatMap(RestoreAttempt::refusal).or(() -> RecoveryChoice.findRefusal(target, request));
+        var refusal = attempt.flatMap(RestoreAttempt::refusal).or(() -> new Recovery(target, request).findRefusal());
         if (refusal.isPresent() || view.now().isBefore(request.expiresAt())) {
             return refusal;
         }
@@ -210,6 +214,6 @@ final class SeedSteps {
         var old = List.copyOf(target.inventory().names());
         var undo = Undo.of(target, restoration, request.spec(), pod).orElse(null);
         return Replacement.propose(
-                checked.patch(target.map(), restoration.replace(view.seen(), pod, old, undo)), Replacement.UNDER_WAY);
+                checked.and(new Recovery(target, request).checkOnceMore(new RestoreAttempt(pod))).patch(target.map(), restoration.replace(view.seen(), pod, old, undo)), Replacement.UNDER_WAY);
     }
 }

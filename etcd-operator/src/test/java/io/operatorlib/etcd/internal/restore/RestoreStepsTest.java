@@ -213,7 +213,7 @@ final class RestoreStepsTest {
     void aMemberIsAskedForItsDataWithTheUserOfTheCluster() {
         cluster.edited(SPEC.replace("'size':3", "'size':3,'userSecret':'etcd-root'"));
         request("{'cluster':'db','member':'db-a'}");
-        patched(steps().get(0));
+        patched(steps().get(1)); // after the note on the request
         var pod = (V1Pod) ((Planned.Create) steps().get(1)).object();
         assertThat(pod.getSpec().getInitContainers().get(0).getEnv())
                 .filteredOn(variable -> variable.getValueFrom() != null)

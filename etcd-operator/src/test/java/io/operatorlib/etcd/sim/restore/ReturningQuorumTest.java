@@ -1,0 +1,163 @@
+package io.operatorlib.etcd.sim.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+import io.operatorlib.etcd.model.EtcdProcess;
+import io.operatorlib.etcd.model.LogEntry;
+import io.operatorlib.etcd.sim.TestCluster;
+import io.operatorlib.testing.Sim;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.Slow;
+
+/** Two of three members hang, a recovery begins, and they return. No write is lost that the cluster has acknowledged before it was replaced. */
+class ReturningQuorumTest {
+    private static final String RESTORES = TestCluster.CLUSTERS.replace("etcdclusters", "etcdrestores");
+    private static final String RECORD = "/api/v1/namespaces/default/configmaps/db-latch";
+
+    /** Longer than the write of one key takes, and shorter than the interval of the operator's polls. */
+    private static final Duration MOMENT = Duration.ofMillis(50);
+
+    private enum Return {
+        FOR_GOOD,
+        /** The members hang again before the operator has seen their quorum. */
+        FOR_ONE_WRITE,
+        /** Their pods and claims are being deleted. */
+        UNTIL_THEY_STOP
+    }
+
+    /** One cluster on volumes. */
+    private static final class Run implements AutoCloseable {
+        final Sim sim = Sim.seeded(1);
+        final TestCluster cluster = TestCluster.converting(sim, TestCluster.shippedRole()).withStorage();
+        final long id;
+        final EtcdProcess survivor;
+        final List<EtcdProcess> others;
+
+        Run() {
+            cluster.createOnVolumes(3);
+            cluster.converges(3);
+            id = cluster.state().newest();
+            survivor = cluster.model().leader(id).orElseThrow();
+            others = cluster.model().running(id).stream().filter(member -> !member.equals(survivor)).toList();
+        }
+
+        void declare(boolean bestVolume) {
+            String source = bestVolume ? "bestVolume: true" : "member: " + survivor.flags.name();
+            cluster.kubernetes().create(RESTORES, JsonParser.parseString("""
+                    {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdRestore, metadata: {name: recovery},
+                     spec: {cluster: db, %s}}""".formatted(source)).toString());
+        }
+
+        void loseQuorum(Return kind) {
+            others.forEach(cluster.model()::pause);
+            sim.pass(Duration.ofSeconds(30));
+            if (kind == Return.UNTIL_THEY_STOP) {
+                for (EtcdProcess member : others) {
+                    cluster.kubernetes().delete(TestCluster.CLAIMS + "/" + member.flags.name());
+                    cluster.kubernetes().delete(TestCluster.PODS + "/" + member.flags.name());
+                }
+            }
+        }
+
+        /** Tells whether the cluster has acknowledged the write before it was replaced. */
+        boolean returnAndWrite(Return kind) {
+            others.forEach(cluster.model()::resume);
+            boolean acknowledged = false;
+            for (int tried = 0; tried < 100 && !acknowledged && !isReplaced(); tried++) {
+                acknowledged = cluster.model().propose(survivor, new LogEntry.Put("late", "acknowledged"));
+                sim.pass(MOMENT);
+            }
+            if (kind == Return.FOR_ONE_WRITE) {
+                others.forEach(cluster.model()::pause);
+            }
+            return acknowledged;
+        }
+
+        boolean isReplaced() {
+            return cluster.kubernetes().get(RECORD).orElseThrow().toString().contains("restored-data");
+        }
+
+        String awaitEnd() {
+            sim.eventually(
+                    Duration.ofMinutes(10),
+                    "the recovery has ended",
+                    () -> status().contains("\"Restored\"") || status().contains("ClusterHasQuorum"));
+            return status();
+        }
+
+        String status() {
+            return String.valueOf(cluster.kubernetes().get(RESTORES + "/recovery").orElseThrow().get("status"));
+        }
+
+        void assertKept(Return kind, String when) {
+            String end = awaitEnd();
+            if (kind == Return.UNTIL_THEY_STOP) {
+                assertThat(end).as(when).doesNotContain("ClusterHasQuorum");
+            }
+            others.forEach(cluster.model()::resume);
+            cluster.converges(3);
+            assertThat(cluster.model().agreed(cluster.state().newest()).keys()).as(when).containsKey("late");
+        }
+
+        @Override
+        public void close() {
+            sim.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWriteAfterTheCopyOfAMemberIsKept(Return kind) {
+        try (var run = new Run()) {
+            run.cluster.model().stopsAfter(Duration.ofSeconds(20));
+            run.loseQuorum(kind);
+            run.declare(/* bestVolume= */ false);
+            run.sim.eventually(Duration.ofMinutes(1), "the copy has started", () -> run.cluster.model().clusters().size() == 2);
+
+            assertThat(run.returnAndWrite(kind)).isTrue();
+
+            run.assertKept(kind, kind.toString());
+        }
+    }
+
+    @Slow
+    @ParameterizedTest
+    @EnumSource
+    void aQuorumMayReturnAtAnyStep(Return kind) {
+        for (boolean bestVolume : List.of(false, true)) {
+            int writes = 0;
+            for (var delay = Duration.ofMillis(500); returnsInTime(kind, bestVolume, delay); delay = delay.plusMillis(500)) {
+                writes++;
+            }
+            assertThat(writes).as("runs with an acknowledged write").isGreaterThan(2);
+        }
+    }
+
+    private static boolean returnsInTime(Return kind, boolean bestVolume, Duration delay) {
+        try (var run = new Run()) {
+            run.cluster.model().stopsAfter(Duration.ofSeconds(20));
+            run.loseQuorum(kind);
+            run.declare(bestVolume);
+            run.sim.pass(delay);
+            if (!run.returnAndWrite(kind)) {
+                return false;
+            }
+            run.assertKept(kind, "bestVolume: " + bestVolume + ", after " + delay);
+            return true;
+        }
+    }
+
+    @Test
+    void aMemberThatIsNamedBesideAQuorumReplacesTheClusterAndTheStatusNamesTheLoss() {
+        try (var run = new Run()) {
+            run.declare(/* bestVolume= */ false);
+
+            assertThat(run.awaitEnd()).contains("\"Restored\"", "all writes during the restore");
+        }
+    }
+}

@@ -84,6 +84,26 @@ final class ClusterConditionsTest {
     }
 
     @Test
+    void noClusterOfEtcd34StartsWithRequestsThatItCannotReadFromItsLog() {
+        String spec = "{'size':3,'version':'3.4.37','options':{'maxRequestBytes':'%s'}}";
+        assertThat(new ClusterFixture(spec.formatted("9Mi")).reason("SpecAccepted")).isEqualTo("True Accepted");
+
+        var cluster = new ClusterFixture(spec.formatted("10Mi"));
+        assertThat(Planned.steps(cluster.plan())).isEmpty();
+        assertThat(cluster.message("SpecAccepted")).contains("at most 9Mi, or upgrade to 3.5");
+    }
+
+    @Test
+    void aClusterOfEtcd34ThatRunsWithSuchRequestsGoesOnAndIsReported() {
+        var cluster = new ClusterFixture("{'size':3,'version':'3.4.37','options':{'maxRequestBytes':'16Mi'}}")
+                .formed()
+                .known();
+        assertThat(cluster.reason("SettingsSafe")).isEqualTo("False UnsafeSettings");
+        assertThat(cluster.reason("Available")).startsWith("True");
+        assertThat(Planned.steps(cluster.plan())).noneMatch(Planned.Delete.class::isInstance);
+    }
+
+    @Test
     void aTimeIsNoNumberOfRevisions() {
         var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':"
                 + "{'autoCompactionMode':'revision','autoCompactionRetention':'30m'}}");

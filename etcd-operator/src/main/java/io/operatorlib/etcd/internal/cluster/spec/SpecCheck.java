@@ -35,6 +35,9 @@ public final class SpecCheck {
     /** Above the 100 MiB of the largest public configurations, and below a mistyped unit. The plugin has the same bounds. */
     public static final long LARGEST_REQUEST = 128 << 20;
 
+    /** etcd 3.4 acknowledges a write of 10 MiB, but refuses to read it from its log at the next start (etcd issue 14127). */
+    private static final long LARGEST_REQUEST_OF_3_4 = 9 << 20;
+
     /** A quantity of bytes, as Kubernetes writes it. */
     public static final String QUANTITY = "^[0-9]+([.][0-9]+)?([KMGTP]i|[kMGTP])?$";
 
@@ -108,6 +111,11 @@ public final class SpecCheck {
                     .ifPresent(problems::add);
             size("maxRequestBytes", options.maxRequestBytes(), SMALLEST_REQUEST, LARGEST_REQUEST)
                     .ifPresent(problems::add);
+            Long request = options.maxRequestBytes();
+            if (minor == 4 && request != null && request > LARGEST_REQUEST_OF_3_4) {
+                problems.add("options.maxRequestBytes is " + request + " bytes, but after a write of 10Mi no member of etcd 3.4"
+                        + " starts again: choose at most 9Mi, or upgrade to 3.5");
+            }
         }
         if (options != null && options.autoCompactionMode() != null && options.autoCompactionRetention() == null) {
             problems.add("options.autoCompactionRetention is empty: set it, or remove autoCompactionMode");

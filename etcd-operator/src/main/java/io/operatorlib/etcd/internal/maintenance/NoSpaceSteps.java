@@ -21,12 +21,12 @@ import java.util.TreeMap;
 /**
  * Ends the alarm NOSPACE, or tells the user what prevents that.
  *
- * <p><b>Flow.</b> The first line that applies decides:
+ * <p><b>Flow.</b> {@link #steps} applies the first of these rules that fits:
  * <ol>
- *   <li>all databases have room: clear the alarm
- *   <li>a defragmentation may make room: defragment the full members
- *   <li>it has not, it keeps failing, or the data is too large for one, and the spec allows it: delete the history, and begin again
- *   <li>name the edits that help
+ *   <li>The sizes are not known yet: wait for them.
+ *   <li>No database is full: clear the alarm.
+ *   <li>A defragmentation has not made room, or cannot: delete the history if the spec allows that, and begin again. Otherwise name the edits that help.
+ *   <li>Defragment the full members if the spec allows that. Otherwise name the edits that help.
  * </ol>
  *
  * <p><b>Guarantees.</b> The alarm is never cleared while a member that answers is full. One member is defragmented even if its
@@ -81,41 +81,59 @@ final class NoSpaceSteps {
     }
 
     Contribution steps() {
+        if (!areSizesKnown()) {
+            return reportWork(Contribution.NONE, "The sizes are being read");
+        }
+        var full = cluster.spaces().stream().filter(Space::isFull).toList();
+        if (full.isEmpty()) {
+            return clearAlarm();
+        }
+        return needsLessHistory(full) ? deleteHistory(full.get(0)) : defragment(full);
+    }
+
+    /** Tells whether each serving member has told its size since the alarm was raised. */
+    private boolean areSizesKnown() {
         var spaces = cluster.spaces();
-        var databases = Databases.of(view.seen()).members();
         long serving = cluster.voters().stream()
                 .filter(voter -> voter.state() == MemberState.VOTER_SERVING)
                 .count();
-        if (spaces.isEmpty() || spaces.size() < serving || databases.stream().noneMatch(Etcd.Database::noSpace)) {
-            return reportWork(Contribution.NONE, "The sizes are being read");
-        }
-        var full = spaces.stream().filter(Space::isFull).toList();
+        return !spaces.isEmpty()
+                && spaces.size() >= serving
+                && Databases.of(view.seen()).members().stream().anyMatch(Etcd.Database::noSpace);
+    }
+
+    private Contribution clearAlarm() {
         // a member that is being stopped still has its former quota
         boolean stopping = cluster.voters().stream().anyMatch(voter -> voter.state() == MemberState.VOTER_LEAVING);
-        if (full.isEmpty() && !stopping && !cluster.hasOtherErrors()) {
-            return disarm(spaces);
-        }
-        if (full.isEmpty()) {
-            return reportWork(idle(), "The alarm is cleared once no member is stopping or reports another error");
-        }
-        boolean automatic = DefragmentationPolicy.of(view.spec()).isAutomatic();
+        return stopping || cluster.hasOtherErrors()
+                ? reportWork(idle(), "The alarm is cleared once no member is stopping or reports another error")
+                : disarm(cluster.spaces());
+    }
+
+    private boolean needsLessHistory(List<Space> full) {
         boolean inVain = full.stream()
                 .anyMatch(space -> !space.wouldFit()
-                        && (record.tried().contains(space.name()) || (!automatic && record.compacted() == 0)));
-        boolean mayCompact = Boolean.TRUE.equals(MaintenanceSpec.of(view.spec()).compactWhenFull());
+                        && (record.tried().contains(space.name()) || (!mayDefragment() && record.compacted() == 0)));
         boolean tooLarge = onlyLessDataCouldBeCopied(full) || keepsFailingWithHistory(full);
-        if (inVain || (mayCompact && record.compacted() == 0 && tooLarge)) {
-            long revision =
-                    databases.stream().mapToLong(Etcd.Database::revision).min().orElseThrow();
-            return mayCompact
-                    ? compact(full.get(0), revision)
-                    : reportBlock(
-                            idle(),
-                            "To delete all history and keep the present values, set"
-                                    + " spec.maintenance.compactWhenFull: true; or " + larger(full.get(0))
-                                    + DatabaseReport.compactionAdvice(view.spec()));
+        return inVain || (mayCompact() && record.compacted() == 0 && tooLarge);
+    }
+
+    private Contribution deleteHistory(Space full) {
+        if (!mayCompact()) {
+            return reportBlock(
+                    idle(),
+                    "To delete all history and keep the present values, set spec.maintenance.compactWhenFull: true; or "
+                            + larger(full) + DatabaseReport.compactionAdvice(view.spec()));
         }
-        if (!automatic) {
+        long revision = Databases.of(view.seen()).members().stream()
+                .mapToLong(Etcd.Database::revision)
+                .min()
+                .orElseThrow();
+        return compact(full, revision);
+    }
+
+    private Contribution defragment(List<Space> full) {
+        if (!mayDefragment()) {
             return reportBlock(
                     idle(),
                     "To free space, set " + DefragmentationPolicy.PATH + "automatic: true, or set " + Request.PATH
@@ -126,6 +144,14 @@ final class NoSpaceSteps {
                 .whyNot(full)
                 .map(why -> reportBlock(steps, "No space is freed: " + why))
                 .orElseGet(() -> reportWork(steps, "The members are being defragmented"));
+    }
+
+    private boolean mayDefragment() {
+        return DefragmentationPolicy.of(view.spec()).isAutomatic();
+    }
+
+    private boolean mayCompact() {
+        return Boolean.TRUE.equals(MaintenanceSpec.of(view.spec()).compactWhenFull());
     }
 
     /** Tells whether defragmentations fail that are not expected to make room anyway. */

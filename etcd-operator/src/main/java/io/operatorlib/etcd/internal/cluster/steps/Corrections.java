@@ -26,9 +26,12 @@ import java.util.Set;
  * Gives members that do not work their pods back, and the present spec. The rule is the same in every state of the cluster, and
  * needs no quorum.
  *
- * <p><b>Flow.</b> New settings are written to the volume claim as <em>unproven</em> → the member serves in a ready pod → they are
- * proven. A member that does not work gets the spec if its settings are unproven, if its pod is stuck or refused, or if it resumes.
- * Otherwise it keeps what has worked, and the rollout changes it in its turn.
+ * <p><b>Terms.</b> New settings are written to a member's volume claim as <em>unproven</em>. They are proven when the member serves with them in a ready
+ * pod. A pod is <em>stuck</em> if something keeps it from running, such as an image that cannot be pulled, or if it stays unready before the cluster has
+ * formed. The spec is stuck if a pod with its settings is stuck, and none is ready.
+ *
+ * <p><b>Flow.</b> {@link #createPod} decides for a member without a pod, and {@link #needsSpec} for one with a pod. Either the member gets the settings of
+ * {@link #findWanted}, or it keeps what has worked, and the rollout changes it in its turn.
  *
  * <p><b>Guarantees.</b> No pod is deleted for a successor that the API server refuses. A spec with which one member is stuck does not
  * reach a second one that was only evicted, or has crashed once.
@@ -91,6 +94,18 @@ public final class Corrections {
                         .isPresent();
     }
 
+    /**
+     * Chooses the settings of a new pod for a member that has its volume. It <em>takes the spec</em> if its own settings are unproven, or if it resumes from
+     * hibernation.
+     *
+     * <ol>
+     *   <li>A member that has the wanted settings keeps them.
+     *   <li>If the API server has refused the last plan, a pod with the member's own settings is tried, and the wanted ones are stored if a dry run accepts
+     *       them. That does not happen for a stuck spec, unless the member takes the spec, or its own pod was refused.
+     *   <li>A member that takes the spec gets the wanted settings.
+     *   <li>Any other member keeps its own.
+     * </ol>
+     */
     private Plan<ClusterStatus> createPod(String member) {
         var patches = new MemberPatches(view, member);
         var empty = Plan.<ClusterStatus>withoutStatus();
@@ -134,7 +149,15 @@ public final class Corrections {
                 : findWanted(member).map(has::withImageOf).filter(wanted -> MemberChange.mayTryImage(has, wanted));
     }
 
-    /** Tells whether a member that has a pod should give up its settings. */
+    /**
+     * Tells whether a member that has a pod should give up its settings.
+     *
+     * <ol>
+     *   <li>It keeps them if it answers or may still vote, if its pod is gated, or if its node is away.
+     *   <li>It gives them up if they are unproven, or if others serve, and none with these settings.
+     *   <li>It gives them up if its pod is stuck. If the spec is stuck too, it first waits for {@link #HOPELESS}.
+     * </ol>
+     */
     boolean needsSpec(String member) {
         var pod = view.pod(member);
         boolean mayVote = view.findMembership().isEmpty()
@@ -179,7 +202,16 @@ public final class Corrections {
         return MemberChange.between(view.template(member), template) == MemberChange.NONE;
     }
 
-    /** The spec, as far as this member can take it; empty if it has that. */
+    /**
+     * The spec, as far as this member can take it; empty if it has that.
+     *
+     * <ol>
+     *   <li>While no rollout may run, {@link #findWantedAtPresentVersion} decides.
+     *   <li>The member keeps its storage.
+     *   <li>It keeps its quota while the size of the database is unknown.
+     *   <li>It keeps its version and its encryption if it resumes from hibernation with proven settings.
+     * </ol>
+     */
     private Optional<MemberTemplate> findWanted(String member) {
         if (!view.target().isActive()) {
             return findWantedAtPresentVersion(member);

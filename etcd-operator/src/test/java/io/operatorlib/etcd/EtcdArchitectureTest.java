@@ -1,6 +1,5 @@
 package io.operatorlib.etcd;
 
-import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -43,6 +42,7 @@ import io.operatorlib.etcd.internal.program.SnapshotCommand;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;
 import io.operatorlib.etcd.internal.restore.RestoreCommand;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
+import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import io.operatorlib.etcd.internal.security.Users;
 import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.operator;
 
-import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -57,6 +56,7 @@ import io.operatorlib.etcd.internal.restore.RestoreStatus;
 import io.operatorlib.etcd.internal.restore.Restores;
 import io.operatorlib.etcd.internal.restore.ReturnedRequest;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
+import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import io.operatorlib.etcd.internal.security.CertificateIssuer;
 import io.operatorlib.etcd.internal.security.ChangeUsers;
 import io.operatorlib.etcd.internal.security.Users;

@@ -1,11 +1,11 @@
 package io.operatorlib.etcd.internal.restore;
 
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import java.util.Optional;
@@ -30,27 +30,29 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
 
     /** What happens instead of the beginning; empty if the restore may begin. */
     Optional<Plan<ClusterStatus>> findObstacle() {
-        if (!isGuarded() || !hasQuorum()) {
+        if (!(isGuarded() || namesMemberForTheFirstTime()) || !hasQuorum()) {
             return Optional.empty();
         }
         if (isQuorumEnding()) {
-            return Optional.of(request.hold("the recovery begins when the members that are being deleted have stopped"));
+            return Optional.of(
+                    request.hold("the recovery begins when the members that are being deleted have stopped"));
         }
         if (!namesMemberForTheFirstTime()) {
             return Optional.of(request.refuse(Plan.withoutStatus(), NEEDLESS));
         }
         // pods stay ready for some seconds after their quorum has gone
         return target.serving().isEmpty()
-                ? Optional.of(request.hold("most pods are ready, but the operator has not seen whether they have a quorum"))
+                ? Optional.of(
+                        request.hold("most pods are ready, but the operator has not seen whether they have a quorum"))
                 : Optional.empty();
     }
 
     /** The step that precedes the beginning. */
     Plan<ClusterStatus> recordStart() {
-        if (!isGuarded()) {
-            return Plan.withoutStatus();
+        if (namesMemberForTheFirstTime()) {
+            return hasQuorum() ? request.recordQuorumAtStart() : recordRevision();
         }
-        return hasQuorum() && namesMemberForTheFirstTime() ? request.recordQuorumAtStart() : recordRevision();
+        return isGuarded() ? recordRevision() : Plan.withoutStatus();
     }
 
     /** The step that precedes the discarding of a copy. The next copy is then not outdated by the same revision, even if its member lacks that. */
@@ -71,7 +73,9 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
         }
         return hasQuorum()
                 ? isQuorumEnding()
-                : attempt.flatMap(this::findLimit).filter(limit -> findLatestRevision() > limit).isPresent();
+                : attempt.flatMap(this::findLimit)
+                        .filter(limit -> findLatestRevision() > limit)
+                        .isPresent();
     }
 
     /** The step that precedes the write which replaces the cluster. */
@@ -98,17 +102,18 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
     }
 
     private boolean isGuarded() {
-        return (request.spec().isFromBestVolume() || request.spec().member() != null) && !request.hadQuorumAtStart();
+        return request.spec().isFromBestVolume() || request.revisionAtStart().isPresent();
     }
 
     private boolean namesMemberForTheFirstTime() {
-        return request.spec().member() != null && request.revisionAtStart().isEmpty();
+        return request.spec().member() != null && !isGuarded() && !request.hadQuorumAtStart();
     }
 
     private boolean hasQuorum() {
         // the readiness probe is a quorum read, so pods show a quorum that the operator cannot ask
         boolean ready = target.record().hasFormed()
-                && target.view().endpoints().size() >= Quorum.of(target.record().formed().size());
+                && target.view().endpoints().size()
+                        >= Quorum.of(target.record().formed().size());
         return ready || !target.serving().isEmpty();
     }
 

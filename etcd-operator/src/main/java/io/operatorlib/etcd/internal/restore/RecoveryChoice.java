@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.internal.restore;
 
 import io.operatorlib.Plan;
-import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
@@ -10,7 +9,6 @@ import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -271,7 +271,8 @@ public record RestoreRequest(
     }
 
     Plan<ClusterStatus> recordRevisionAtStart(long revision) {
-        return Plan.<ClusterStatus>withoutStatus().patch(named(), BootstrapRecord.annotate(START, Long.toString(revision)));
+        return Plan.<ClusterStatus>withoutStatus()
+                .patch(named(), BootstrapRecord.annotate(START, Long.toString(revision)));
     }
 
     /** Records what the restore waits for. */

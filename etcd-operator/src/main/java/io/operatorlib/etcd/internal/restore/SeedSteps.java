@@ -214,6 +214,8 @@ final class SeedSteps {
         var old = List.copyOf(target.inventory().names());
         var undo = Undo.of(target, restoration, request.spec(), pod).orElse(null);
         return Replacement.propose(
-                checked.and(new Recovery(target, request).checkOnceMore(new RestoreAttempt(pod))).patch(target.map(), restoration.replace(view.seen(), pod, old, undo)), Replacement.UNDER_WAY);
+                checked.and(new Recovery(target, request).checkOnceMore(new RestoreAttempt(pod)))
+                        .patch(target.map(), restoration.replace(view.seen(), pod, old, undo)),
+                Replacement.UNDER_WAY);
     }
 }

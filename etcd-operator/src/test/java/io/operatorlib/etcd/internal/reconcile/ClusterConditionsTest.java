@@ -86,7 +86,8 @@ final class ClusterConditionsTest {
     @Test
     void noClusterOfEtcd34StartsWithRequestsThatItCannotReadFromItsLog() {
         String spec = "{'size':3,'version':'3.4.37','options':{'maxRequestBytes':'%s'}}";
-        assertThat(new ClusterFixture(spec.formatted("9Mi")).reason("SpecAccepted")).isEqualTo("True Accepted");
+        assertThat(new ClusterFixture(spec.formatted("9Mi")).reason("SpecAccepted"))
+                .isEqualTo("True Accepted");
 
         var cluster = new ClusterFixture(spec.formatted("10Mi"));
         assertThat(Planned.steps(cluster.plan())).isEmpty();

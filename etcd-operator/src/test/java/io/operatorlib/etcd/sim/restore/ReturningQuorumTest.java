@@ -9,8 +9,10 @@ import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import testsupport.Slow;
 
@@ -33,7 +35,8 @@ class ReturningQuorumTest {
     /** One cluster on volumes. */
     private static final class Run implements AutoCloseable {
         final Sim sim = Sim.seeded(1);
-        final TestCluster cluster = TestCluster.converting(sim, TestCluster.shippedRole()).withStorage();
+        final TestCluster cluster =
+                TestCluster.converting(sim, TestCluster.shippedRole()).withStorage();
         final long id;
         final EtcdProcess survivor;
         final List<EtcdProcess> others;
@@ -43,12 +46,17 @@ class ReturningQuorumTest {
             cluster.converges(3);
             id = cluster.state().newest();
             survivor = cluster.model().leader(id).orElseThrow();
-            others = cluster.model().running(id).stream().filter(member -> !member.equals(survivor)).toList();
+            others = cluster.model().running(id).stream()
+                    .filter(member -> !member.equals(survivor))
+                    .toList();
         }
 
         void declare(boolean bestVolume) {
             String source = bestVolume ? "bestVolume: true" : "member: " + survivor.flags.name();
-            cluster.kubernetes().create(RESTORES, JsonParser.parseString("""
+            cluster.kubernetes()
+                    .create(
+                            RESTORES,
+                            JsonParser.parseString("""
                     {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdRestore, metadata: {name: recovery},
                      spec: {cluster: db, %s}}""".formatted(source)).toString());
         }
@@ -91,7 +99,10 @@ class ReturningQuorumTest {
         }
 
         String status() {
-            return String.valueOf(cluster.kubernetes().get(RESTORES + "/recovery").orElseThrow().get("status"));
+            return String.valueOf(cluster.kubernetes()
+                    .get(RESTORES + "/recovery")
+                    .orElseThrow()
+                    .get("status"));
         }
 
         void assertKept(Return kind, String when) {
@@ -101,7 +112,9 @@ class ReturningQuorumTest {
             }
             others.forEach(cluster.model()::resume);
             cluster.converges(3);
-            assertThat(cluster.model().agreed(cluster.state().newest()).keys()).as(when).containsKey("late");
+            assertThat(cluster.model().agreed(cluster.state().newest()).keys())
+                    .as(when)
+                    .containsKey("late");
         }
 
         @Override
@@ -117,7 +130,10 @@ class ReturningQuorumTest {
             run.cluster.model().stopsAfter(Duration.ofSeconds(20));
             run.loseQuorum(kind);
             run.declare(/* bestVolume= */ false);
-            run.sim.eventually(Duration.ofMinutes(1), "the copy has started", () -> run.cluster.model().clusters().size() == 2);
+            run.sim.eventually(
+                    Duration.ofMinutes(1),
+                    "the copy has started",
+                    () -> run.cluster.model().clusters().size() == 2);
 
             assertThat(run.returnAndWrite(kind)).isTrue();
 
@@ -127,27 +143,36 @@ class ReturningQuorumTest {
 
     @Slow
     @ParameterizedTest
-    @EnumSource
-    void aQuorumMayReturnAtAnyStep(Return kind) {
-        for (boolean bestVolume : List.of(false, true)) {
-            int writes = 0;
-            for (var delay = Duration.ofMillis(500); returnsInTime(kind, bestVolume, delay); delay = delay.plusMillis(500)) {
-                writes++;
-            }
-            assertThat(writes).as("runs with an acknowledged write").isGreaterThan(2);
+    @CsvSource({"FOR_GOOD, false", "FOR_ONE_WRITE, false", "FOR_ONE_WRITE, true", "UNTIL_THEY_STOP, true"})
+    void aQuorumMayReturnAfterAnyWriteOfTheOperator(Return kind, boolean bestVolume) {
+        int writes = 2; // the request, and the note that the recovery has begun without a quorum
+        while (returnsInTime(kind, bestVolume, writes)) {
+            writes++;
         }
+        assertThat(writes)
+                .as("the first write after which the quorum is too late")
+                .isGreaterThan(4);
     }
 
-    private static boolean returnsInTime(Return kind, boolean bestVolume, Duration delay) {
+    /** @param writes the number of the operator's writes of ConfigMaps and pods after which the quorum returns */
+    private static boolean returnsInTime(Return kind, boolean bestVolume, int writes) {
         try (var run = new Run()) {
-            run.cluster.model().stopsAfter(Duration.ofSeconds(20));
+            run.cluster.model().stopsAfter(Duration.ofMinutes(1));
             run.loseQuorum(kind);
+            var written = new AtomicInteger();
+            run.cluster.kubernetes().server().observe(request -> {
+                if (request.changed()
+                        && run.cluster.kubernetes().isByOperator(request)
+                        && List.of("configmaps", "pods").contains(request.resource())) {
+                    written.incrementAndGet();
+                }
+            });
             run.declare(bestVolume);
-            run.sim.pass(delay);
+            run.sim.eventually(Duration.ofMinutes(5), "the operator has written", () -> written.get() >= writes);
             if (!run.returnAndWrite(kind)) {
                 return false;
             }
-            run.assertKept(kind, "bestVolume: " + bestVolume + ", after " + delay);
+            run.assertKept(kind, "after " + writes + " writes");
             return true;
         }
     }

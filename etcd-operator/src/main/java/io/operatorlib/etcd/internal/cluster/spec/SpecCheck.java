@@ -113,7 +113,8 @@ public final class SpecCheck {
                     .ifPresent(problems::add);
             Long request = options.maxRequestBytes();
             if (minor == 4 && request != null && request > LARGEST_REQUEST_OF_3_4) {
-                problems.add("options.maxRequestBytes is " + request + " bytes, but after a write of 10Mi no member of etcd 3.4"
+                problems.add("options.maxRequestBytes is " + request
+                        + " bytes, but after a write of 10Mi no member of etcd 3.4"
                         + " starts again: choose at most 9Mi, or upgrade to 3.5");
             }
         }

@@ -5,10 +5,10 @@ import io.operatorlib.ActionHandler;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 
 /**
  * Makes sure that no member which answers has a later revision than this one, right before a recovery replaces the cluster.

@@ -321,6 +321,7 @@ final class PlanTrial {
         JsonObject metadata = Json.object(copy, "metadata");
         Json.object(metadata, "annotations").remove("deprecated.daemonset.template.generation");
         Json.object(metadata, "annotations").remove("child.operatorlib.io/positions.plans.example.com");
+        Json.object(metadata, "annotations").remove("operatorlib.io/pending-record"); // no Job ends here
         if (Json.text(copy, "kind").equals("Job")) {
             Json.object(copy, "spec").remove("selector");
             for (JsonObject labels : List.of(

@@ -55,7 +55,7 @@ final class DefragmentationSteps {
         }
         var record = DefragmentationRecord.of(view.seen());
         return Optional.ofNullable(record.attempt())
-                .filter(attempt -> failed.step().endsWith(MaintenanceAction.Defragment.describe(attempt.member())))
+                .filter(attempt -> failed.concerns(MaintenanceAction.Defragment.naming(attempt.member())))
                 .map(attempt -> record.with(attempt.withError(failed.message())));
     }
 

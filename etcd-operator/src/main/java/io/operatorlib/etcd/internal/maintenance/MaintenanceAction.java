@@ -31,13 +31,14 @@ public sealed interface MaintenanceAction extends ExternalAction {
      */
     record Defragment(long clusterId, List<Long> expected, long id, String name, long deadline)
             implements MaintenanceAction {
-        static String describe(String member) {
-            return "Defragment[" + member + "]";
+        /** Stands for each attempt on a member in the outcome of a plan, which knows an action by its text. */
+        static Defragment naming(String member) {
+            return new Defragment(0, List.of(), 0, member, 0);
         }
 
         @Override
         public String toString() {
-            return describe(name);
+            return "Defragment[" + name + "]";
         }
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.restore;
 
-import com.google.common.primitives.Longs;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
@@ -263,7 +262,9 @@ public record RestoreRequest(
     }
 
     Optional<Long> revisionAtStart() {
-        return Optional.ofNullable(annotations.get(START)).map(Longs::tryParse);
+        return Optional.ofNullable(annotations.get(START))
+                .filter(start -> start.matches("-?[0-9]{1,18}"))
+                .map(Long::valueOf);
     }
 
     Plan<ClusterStatus> recordQuorumAtStart() {

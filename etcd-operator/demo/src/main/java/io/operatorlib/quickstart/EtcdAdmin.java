@@ -174,6 +174,11 @@ public final class EtcdAdmin {
         return client.find(CLUSTERS, key(name));
     }
 
+    /** The ID that an EtcdRestore of this cluster must name. */
+    public String clusterId(String name) {
+        return Json.text(cluster(name).orElseThrow(), "status", "clusterId");
+    }
+
     public KubeClient client() {
         return client;
     }

@@ -91,7 +91,7 @@ class StoresE2E {
             long revision = Json.number(0, verified(admin, "google"), "revision");
 
             admin.apply(EtcdAdmin.cluster("restored", 1, shared.newestEtcd())
-                    + "  restoreFrom: {cluster: example, store: " + store + "}\n");
+                    + "  restoreFrom: {cluster: example, to: {latest: true}, store: " + store + "}\n");
             var restore = new BackupAndRestore(admin, "example", shared.newestEtcd());
             Await.until("the new cluster serves", () -> restore.isRestored(1), restore::restoring);
             assertThat(Contents.of(admin.endpoints("restored"), Contents.NEWEST))

@@ -174,7 +174,8 @@ class TlsE2E {
                 admin,
                 "EtcdRestore",
                 "once",
-                "cluster: db, member: " + admin.members("db").get(0).name());
+                "cluster: db, clusterId: '" + admin.clusterId("db") + "', member: "
+                        + admin.members("db").get(0).name());
         Await.until("it serves", this::isAtRest, () -> admin.cluster("db"));
         admin.delete("db");
     }
@@ -201,9 +202,13 @@ class TlsE2E {
                 () -> wide.cluster(name).toString().contains("UsersRequired"),
                 () -> wide.cluster(name));
 
-        for (String kind : List.of("EtcdBackup", "EtcdRestore")) {
-            finish(wide, kind, "o".repeat(253), "cluster: " + name + ", volume: {claimName: backups}");
-        }
+        String source = "cluster: " + name + ", volume: {claimName: backups}";
+        finish(wide, "EtcdBackup", "o".repeat(253), source);
+        finish(
+                wide,
+                "EtcdRestore",
+                "o".repeat(253),
+                source + ", to: {latest: true}, clusterId: '" + wide.clusterId(name) + "'");
         assertThat(wide.cluster(name).toString()).contains("MembersOnly", "TLS, and no certificate");
         wide.delete(name);
     }

@@ -39,7 +39,7 @@ final class AdmissionPoliciesIT {
     static void install() throws Exception {
         server = new KubeApiServerProcess(Programs.kubernetes());
         at = "--kubeconfig=" + Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
-        kubectl("apply --server-side -f deploy/chart/crds -f deploy/restore-policy.yaml -f deploy/install.yaml")
+        kubectl("apply --server-side -f deploy/chart/crds -f deploy/install.yaml")
                 .successful();
         // the API server loads policies with a delay, and this one was created last
         Await.within(Duration.ofMinutes(5)).untilAsserted(() -> {
@@ -81,7 +81,6 @@ final class AdmissionPoliciesIT {
                         + " | keeps all history",
                 DURABLE + " | any client",
                 DURABLE + ", tls: {clients: Optional} | any client",
-                SAFE + ", restoreFrom: {volume: {claimName: backups}} | names no state",
                 SAFE + ", disruptionBudget: {enabled: false} | evict all members",
                 DURABLE + ", authentication: {enabled: true} | plain text",
                 DURABLE + ", userSecret: root, tls: {clients: Optional} | plain text",
@@ -201,25 +200,5 @@ final class AdmissionPoliciesIT {
             kubectl("delete namespace ended --timeout=3m").successful();
             kubectl("-ncollected wait secret/db-ca --for=delete --timeout=3m").successful();
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "backup: b | true",
-                "backup: b, to: {latest: true} | false",
-                "backup: b, snapshot: a.db | false",
-                "undo: r | false",
-                "bestVolume: true | false"
-            })
-    void aRestoreIsWarnedOfIfItNamesNoState(String spec, boolean warned) throws Exception {
-        var file = Files.writeString(
-                folder.resolve("restore.yaml"),
-                "apiVersion: etcd.database.coreos.com/v1\nkind: EtcdRestore\nmetadata: {name: r}\nspec: {cluster: db, "
-                        + spec + "}");
-
-        assertThat(kubectl("apply --dry-run=server -f", file).successful().contains("names no state"))
-                .isEqualTo(warned);
     }
 }

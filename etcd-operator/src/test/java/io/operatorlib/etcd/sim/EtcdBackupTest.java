@@ -79,7 +79,7 @@ class EtcdBackupTest {
         cluster.deleteResource();
         cluster.isGone();
         cluster.injectFaultsFromHere();
-        cluster.editSpec("restoreFrom", "{\"store\": " + STORE + "}");
+        cluster.editSpec("restoreFrom", "{\"snapshot\": \"snapshot-0.db\", \"store\": " + STORE + "}");
         cluster.create(size);
         cluster.converges(size);
         var snapshot = cluster.runtime().snapshots().stored().get(0);

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
@@ -67,7 +68,8 @@ class EtcdRestoreTest {
     private static void restore(TestCluster cluster, String source) {
         cluster.kubernetes().create(RESTORES, """
                 {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore", "metadata": {"name": "%s"},
-                 "spec": {"cluster": "%s", %s}}""".formatted(TestCluster.NAME, TestCluster.NAME, source));
+                 "spec": {"cluster": "%s", %s}}""".formatted(
+                        TestCluster.NAME, TestCluster.NAME, RestoreFields.complete(cluster, source)));
     }
 
     private static JsonObject restore(TestCluster cluster) {
@@ -192,11 +194,12 @@ class EtcdRestoreTest {
     void aRestoreThatIsCreatedAgainFromItsManifestDoesNotActAgain() {
         try (var sim = Sim.seeded(1)) {
             var cluster = running(sim, 1, true);
+            String fields = RestoreFields.complete(cluster, "store: " + STORE);
             restore(sim, 1, cluster);
             cluster.kubernetes().delete(RESTORES + "/" + TestCluster.NAME);
             sim.pass(Duration.ofSeconds(5));
 
-            restore(cluster, "\"store\": " + STORE);
+            restore(cluster, fields);
 
             sim.pass(Duration.ofMinutes(1));
             assertThat(cluster.model().clusters()).hasSize(2);
@@ -206,21 +209,30 @@ class EtcdRestoreTest {
 
     @ShortCase
     @Test
-    void twoRestoresAtOnceAreCarriedOutOneAfterTheOther() {
+    void ofTwoRestoresAtOnceTheSecondWaitsAndThenNeedsTheNewId() {
         try (var sim = Sim.seeded(1)) {
             var cluster = running(sim, 1, true);
             var saved = backUp(sim, cluster);
             restore(cluster, "\"store\": " + STORE);
             cluster.kubernetes().create(RESTORES, """
                     {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore", "metadata": {"name": "second"},
-                     "spec": {"cluster": "%s", "store": %s}}""".formatted(TestCluster.NAME, STORE));
+                     "spec": {"cluster": "db", %s}}""".formatted(RestoreFields.complete(cluster, "store: " + STORE)));
+            Supplier<JsonObject> second =
+                    () -> cluster.kubernetes().get(RESTORES + "/second").orElseThrow();
 
             isRestored(sim, cluster);
             sim.eventually(
                     TestCluster.CONVERGED,
-                    "the second one is reported",
-                    () -> SimCluster.holds(
-                            cluster.kubernetes().get(RESTORES + "/second").orElseThrow(), "Ready"));
+                    "the second one is refused",
+                    () -> second.get().toString().contains("ClusterIdMismatch"));
+            assertThat(cluster.model().clusters()).hasSize(2);
+
+            cluster.kubernetes()
+                    .patch(
+                            RESTORES + "/second",
+                            "{\"spec\": {" + RestoreFields.complete(cluster, "store: " + STORE) + "}}");
+            sim.eventually(
+                    TestCluster.CONVERGED, "the second one is reported", () -> SimCluster.holds(second.get(), "Ready"));
             cluster.converges(1);
             assertThat(cluster.model().clusters()).hasSize(3);
             assertThat(keys(cluster)).containsAllEntriesOf(saved);
@@ -286,7 +298,7 @@ class EtcdRestoreTest {
             cluster.deleteResource();
             cluster.isGone();
             cluster.runtime().snapshots().failNextRestore("no space left on device");
-            cluster.editSpec("restoreFrom", "{\"store\": " + STORE + "}");
+            cluster.editSpec("restoreFrom", "{\"snapshot\": \"snapshot-0.db\", \"store\": " + STORE + "}");
 
             cluster.createOnVolumes(1);
 

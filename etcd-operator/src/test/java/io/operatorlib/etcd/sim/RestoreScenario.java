@@ -95,7 +95,8 @@ final class RestoreScenario {
     private static void declare(TestCluster cluster, String name, String source, Set<String> keys) {
         cluster.kubernetes().create(RESTORES, """
                 {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore",
-                 "metadata": {"name": "%s", "annotations": {"%s": "%s"}}, "spec": {"cluster": "db", %s}}""".formatted(name, KEYS, String.join(",", keys), source));
+                 "metadata": {"name": "%s", "annotations": {"%s": "%s"}}, "spec": {"cluster": "db", %s}}""".formatted(
+                        name, KEYS, String.join(",", keys), RestoreFields.complete(cluster, source)));
     }
 
     private static boolean isDone(TestCluster cluster, JsonObject restore) {

@@ -61,7 +61,7 @@ final class Expected {
     }
 
     /**
-     * The snapshot of a restore that names none; empty if it has to be refused.
+     * The snapshot of a restore to the latest state; empty if it has to be refused.
      *
      * @param inPlace whether the present EtcdCluster gets it
      */

@@ -8,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.ObjectStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import testsupport.Await;
 /** Plays a history on real etcd and a real store, and compares them with {@link Expected} after each step. */
 final class Player {
     private static final String STORE = Site.STORE;
+    private static final String LATEST = STORE + ", to: {latest: true}";
     private static final List<String> SCHEDULES = List.of("hourly", "nightly");
     private static final String LEASE = " with the lease ";
     private static final int KEYS = 30;
@@ -80,6 +82,9 @@ final class Player {
     }
 
     void play() throws IOException {
+        var marker = store.file("etcd/" + site.namespace + "/db/start-empty");
+        Files.createDirectories(marker.getParent());
+        Files.createFile(marker);
         SCHEDULES.forEach(this::schedule);
         create("db", ", restoreFrom: {optional: true, " + STORE + "}");
         check();
@@ -246,7 +251,7 @@ final class Player {
      */
     private void overlap(String name, Expected.Snapshot chosen, boolean early) {
         String spec = STORE + ", snapshot: " + chosen.name();
-        site.apply("EtcdRestore", name, "cluster: db, " + spec);
+        site.declareRestore(name, spec);
         Await.until(
                 "the members are replaced",
                 () -> early || Json.at(site.get("EtcdRestore", name), "status", "restored") != null,
@@ -274,11 +279,11 @@ final class Player {
     private void restoreNewest(String name) {
         var newest = expected.newest(true);
         if (newest.isPresent()) {
-            restore(name, STORE, newest.get().keys());
+            restore(name, LATEST, newest.get().keys());
             return;
         }
         String reason = expected.snapshots.isEmpty() ? "SnapshotMissing" : "SnapshotAmbiguous";
-        require(site.restore(name, STORE).equals(reason), "no snapshot is guessed", site.ready("EtcdRestore", name));
+        require(site.restore(name, LATEST).equals(reason), "no snapshot is guessed", site.ready("EtcdRestore", name));
     }
 
     /** Follows the advice in the status of the last restore. */

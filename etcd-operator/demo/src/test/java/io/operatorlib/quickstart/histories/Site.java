@@ -30,8 +30,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -46,6 +48,9 @@ final class Site {
     final EtcdAdmin admin;
     final String namespace;
     private final KubeClient client;
+
+    /** The cluster ID in each EtcdRestore. A manifest keeps it when it is applied again. */
+    private final Map<String, String> replacedIds = new HashMap<>();
 
     /** What is done with a client of etcd. */
     interface Session<T> {
@@ -181,9 +186,14 @@ final class Site {
         return messages;
     }
 
+    void declareRestore(String name, String spec) {
+        String id = replacedIds.computeIfAbsent(name, any -> admin.clusterId("db"));
+        apply("EtcdRestore", name, "cluster: db, clusterId: '" + id + "', " + spec);
+    }
+
     /** Declares a restore of the cluster db, and returns the reason with which it ends. */
     String restore(String name, String spec) {
-        apply("EtcdRestore", name, "cluster: db, " + spec);
+        declareRestore(name, spec);
         Await.until(
                 "the restore " + name + " ends",
                 () -> hasEnded(ready("EtcdRestore", name)),

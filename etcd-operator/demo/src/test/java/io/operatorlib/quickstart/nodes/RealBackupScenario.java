@@ -65,7 +65,7 @@ record RealBackupScenario(EtcdAdmin admin, String version, Teller teller) {
         String other = node.equals("node1") ? "node2" : "node1";
         teller.chapter("A snapshot from " + node + " is restored on " + other);
         admin.apply(EtcdAdmin.cluster("restored", 1, version) + """
-                  restoreFrom: {store: {type: S3, path: backups/etcd, secret: s3}, cluster: db}
+                  restoreFrom: {store: {type: S3, path: backups/etcd, secret: s3}, cluster: db, to: {latest: true}}
                   scheduling: {nodeSelector: {kubernetes.io/hostname: %s}}
                 """.formatted(other));
         teller.step("the new cluster serves", STEP_LIMIT, () -> "", () -> admin.healthy("restored", 1));

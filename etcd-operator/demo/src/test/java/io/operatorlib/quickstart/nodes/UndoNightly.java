@@ -93,8 +93,8 @@ class UndoNightly {
 
     private static void restore(EtcdAdmin admin, String name, String source) {
         admin.apply(
-                "{apiVersion: etcd.database.coreos.com/v1, kind: EtcdRestore, metadata: {name: %s}, spec: {cluster: db, %s}}"
-                        .formatted(name, source));
+                "{apiVersion: etcd.database.coreos.com/v1, kind: EtcdRestore, metadata: {name: %s}, spec: {cluster: db, clusterId: '%s', %s}}"
+                        .formatted(name, admin.clusterId("db"), source));
     }
 
     private static void awaitRestore(EtcdAdmin admin, String name) {

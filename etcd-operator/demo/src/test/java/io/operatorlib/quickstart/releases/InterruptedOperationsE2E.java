@@ -156,7 +156,8 @@ class InterruptedOperationsE2E {
         /** Begins a restore from a member, and returns its name. */
         String restore() throws Exception {
             String member = Json.key(pods().get(0)).name();
-            create("EtcdRestore", "{cluster: " + name + ", member: " + member + "}");
+            String id = Json.text(resource(), "status", "clusterId");
+            create("EtcdRestore", "{cluster: " + name + ", clusterId: '" + id + "', member: " + member + "}");
             return member;
         }
 

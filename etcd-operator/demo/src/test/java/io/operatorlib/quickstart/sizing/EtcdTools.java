@@ -71,7 +71,7 @@ record EtcdTools(Site site, Clients clients) {
         site.apply(
                 "EtcdCluster",
                 "copy",
-                "size: 1, version: %s, restoreFrom: {%s, cluster: db}, %s"
+                "size: 1, version: %s, restoreFrom: {%s, cluster: db, to: {latest: true}}, %s"
                         .formatted(site.version, STORE, Site.SETTINGS));
         site.await(
                 "the copy is restored",

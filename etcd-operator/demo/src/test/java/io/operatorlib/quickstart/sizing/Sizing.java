@@ -88,7 +88,8 @@ public final class Sizing {
     private void restoreSnapshot() throws Exception {
         var requested = Instant.parse(Json.text(site.get("EtcdBackup", "once"), "metadata", "creationTimestamp"));
         var later = writer.awaitWrite();
-        measure("restore", () -> restore("back", "backup: once"));
+        String key = Json.text(site.get("EtcdBackup", "once"), "status", "snapshot", "key");
+        measure("restore", () -> restore("back", "backup: once, snapshot: " + key.substring(key.lastIndexOf('/') + 1)));
         check(
                 write -> write.clusterId() != later.clusterId()
                         || write.acknowledged().isBefore(requested),
@@ -126,7 +127,7 @@ public final class Sizing {
     private void restore(String name, String source) throws Exception {
         var began = Instant.now();
         long replaced = writer.awaitWrite().clusterId();
-        site.apply("EtcdRestore", name, "cluster: db, " + source);
+        site.apply("EtcdRestore", name, "cluster: db, clusterId: '" + site.admin.clusterId("db") + "', " + source);
         site.awaitTrue("EtcdRestore", name, "Ready");
         site.awaitAtRest(size);
         writer.awaitWrite();

@@ -86,7 +86,10 @@ public final class Soak {
                     Await.pause(Duration.ofSeconds(10));
                     return listAlerts().isEmpty();
                 });
-        site.apply("EtcdRestore", "latest", "cluster: db, backup: continuous, to: {latest: true}");
+        site.apply(
+                "EtcdRestore",
+                "latest",
+                "cluster: db, clusterId: '" + site.admin.clusterId("db") + "', backup: continuous, to: {latest: true}");
         site.awaitTrue("EtcdRestore", "latest", "Ready");
         site.awaitAtRest(SIZE);
         check(writes, "the restored backup");

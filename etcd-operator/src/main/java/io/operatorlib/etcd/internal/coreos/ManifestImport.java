@@ -55,7 +55,9 @@ public record ManifestImport(String manifests, List<String> notes) {
             manifests.add(
                     KubeYaml.write(today(kind, metadata, JsonTree.object(BackupConversion.toHub(object), "spec"))));
             if (kind.equals("EtcdRestore")) {
-                notes.add(what + " replaces the data of its cluster when it is applied: leave it out if that is done");
+                notes.add(
+                        what
+                                + " replaces the data of its cluster once you add the ID that its refusal prints: leave it out if that is done");
             }
         } else {
             notes.add(what + " (" + apiVersion + ") is left out: it is not a resource of the CoreOS etcd operator");

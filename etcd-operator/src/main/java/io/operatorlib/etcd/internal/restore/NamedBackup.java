@@ -66,13 +66,6 @@ final class NamedBackup {
                         .min(Comparator.comparing(SnapshotEncryption::secret));
     }
 
-    static boolean isScheduled(Observed<RestoreSpec, ?> seen) {
-        return seen.watched(BackupSpec.KIND).stream()
-                .anyMatch(backup -> backup.spec().schedule() != null
-                        && Objects.equals(
-                                seen.spec().backup(), backup.getMetadata().getName()));
-    }
-
     /** Empty if the spec names no EtcdBackup, or one that does not exist. */
     static Optional<RestoreSource> findSource(Observed<RestoreSpec, ?> seen) {
         var own = seen.spec();

@@ -80,18 +80,8 @@ public final class RestoreReconciler {
         String clusterUid = obstacle.isPresent() ? "" : cluster.orElseThrow().uid();
         if (request.isEmpty()) {
             var created = Objects.requireNonNullElse(seen.meta().creationTimestamp(), seen.now());
-            var plan = reportPending(obstacle.or(() -> RefusedObject.ready(seen, "EtcdRestore")), "the restore begins")
+            return reportPending(obstacle.or(() -> RefusedObject.ready(seen, "EtcdRestore")), "the restore begins")
                     .create(RestoreRequest.configMap(seen, clusterUid, created));
-
-            if (seen.spec().readsStore()) {
-                plan = RestoreWarnings.addUnnamedState(plan, seen.spec().source(), "spec.");
-            }
-            return seen.spec().clusterId() != null
-                    ? plan
-                    : plan.warningEvent(
-                            "ClusterIdMissing",
-                            "spec.clusterId is not set, so this manifest also replaces the data of a later cluster with this name:"
-                                    + " do not keep it in Git, and give the next EtcdRestore the status.clusterId of its cluster");
         }
         var asked = request.get();
         boolean bound = !asked.clusterUid().isEmpty();
@@ -103,7 +93,7 @@ public final class RestoreReconciler {
                     "this restore was for an earlier EtcdCluster " + asked.cluster()
                             + ": to restore the present one, create another EtcdRestore");
         }
-        if (!asked.decision().equals(seen.spec().decision(asked.restore()))) {
+        if (!asked.isMadeFor(seen)) {
             return reportPending(obstacle, "the restore begins again, because the spec was changed")
                     .delete(asked.named())
                     .create(RestoreRequest.configMap(seen, clusterUid, seen.now()));
@@ -219,16 +209,17 @@ public final class RestoreReconciler {
                             + " nothing: delete it, or, to restore again, create one with another name"));
         }
         if (cluster.isEmpty()) {
-            return Optional.of(not(
-                    "ClusterMissing",
-                    "there is no EtcdCluster " + seen.spec().cluster() + " in the namespace "
-                            + seen.meta().namespace() + ": create it, and it gets the data"));
+            return Optional.of(
+                    not(
+                            "ClusterMissing",
+                            "there is no EtcdCluster " + seen.spec().cluster() + " in the namespace "
+                                    + seen.meta().namespace()
+                                    + ": correct spec.cluster, or create the cluster with spec.restoreFrom and delete this EtcdRestore"));
         }
         if (operatorImage.isEmpty()) {
             return Optional.of(not("OperatorImageUnknown", OperatorImage.UNKNOWN));
         }
-        boolean resolved = request.filter(asked -> !asked.clusterUid().isEmpty()
-                        && asked.decision().equals(seen.spec().decision(asked.restore())))
+        boolean resolved = request.filter(asked -> !asked.clusterUid().isEmpty() && asked.isMadeFor(seen))
                 .isPresent();
         return resolved ? Optional.empty() : NamedBackup.findObstacle(seen);
     }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param annotations those that tell how it has ended
  * @param ofBackup the source that {@code spec.backup} stood for when the request was made; null without that field
  * @param undoKeys those of a backup of the cluster, for the undo snapshot of a source without keys
- * @param scheduled whether {@code spec.backup} had a schedule when the request was made
+ * @param annotatedId the cluster ID in the annotation of the EtcdRestore, see {@link Safeguards}
  */
 public record RestoreRequest(
         String namespace,
@@ -55,7 +55,7 @@ public record RestoreRequest(
         Map<String, String> annotations,
         @Nullable RestoreSource ofBackup,
         @Nullable SnapshotEncryption undoKeys,
-        boolean scheduled) {
+        @Nullable String annotatedId) {
     private static final Gson GSON = new Gson();
 
     /** The value of the label {@code app} of requests, and of the pod of a member that restores. */
@@ -112,7 +112,7 @@ public record RestoreRequest(
     private static final String DECLARED = "declared";
     private static final String SOURCE = "source";
     private static final String UNDO_KEYS = "undo-keys";
-    private static final String SCHEDULED = "scheduled";
+    private static final String ANNOTATED_ID = "annotated-cluster-id";
 
     /**
      * Has the cluster's UID in a request with a target or with keys. Earlier releases would restore only the snapshot, or store one
@@ -143,7 +143,7 @@ public record RestoreRequest(
                 annotations,
                 GSON.fromJson(data.get(SOURCE), RestoreSource.class),
                 GSON.fromJson(data.get(UNDO_KEYS), SnapshotEncryption.class),
-                data.containsKey(SCHEDULED));
+                data.get(ANNOTATED_ID));
     }
 
     private static String text(@Nullable String text) {
@@ -161,9 +161,7 @@ public record RestoreRequest(
         data.put(SPEC, GSON.toJson(seen.spec()));
         var ofBackup = NamedBackup.findSource(seen);
         ofBackup.ifPresent(found -> data.put(SOURCE, GSON.toJson(found)));
-        if (NamedBackup.isScheduled(seen)) {
-            data.put(SCHEDULED, "true");
-        }
+        Optional.ofNullable(Safeguards.readAnnotatedId(seen.meta())).ifPresent(id -> data.put(ANNOTATED_ID, id));
         var source = ofBackup.orElseGet(seen.spec()::source);
         if (source.encryption() == null) {
             NamedBackup.findUndoKeys(seen).ifPresent(keys -> data.put(UNDO_KEYS, GSON.toJson(keys)));
@@ -233,6 +231,12 @@ public record RestoreRequest(
 
     String decision() {
         return spec.decision(restore);
+    }
+
+    /** Tells whether the EtcdRestore still asks for what it did when this request was made. */
+    boolean isMadeFor(Observed<RestoreSpec, ?> seen) {
+        return decision().equals(seen.spec().decision(restore))
+                && Objects.equals(annotatedId, Safeguards.readAnnotatedId(seen.meta()));
     }
 
     Instant expiresAt() {

@@ -146,11 +146,6 @@ public record RestoreSpec(
                 store, volume, snapshotOf, snapshot, file, serviceAccountName, null, pod, null, encryption, to);
     }
 
-    /** Tells whether it may replace the data of the etcd cluster with this ID. */
-    boolean isFor(long id) {
-        return clusterId == null || clusterId.matches("0*" + Long.toHexString(id));
-    }
-
     /** Tells whether it restores a backup, and is neither an undo nor a recovery. */
     boolean readsStore() {
         return undo == null && member == null && !isFromBestVolume();

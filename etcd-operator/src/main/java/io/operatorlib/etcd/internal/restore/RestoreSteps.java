@@ -94,12 +94,6 @@ public final class RestoreSteps {
                     .orElse(Contribution.NONE);
         }
         var plan = Plan.<ClusterStatus>withoutStatus();
-        if (restore.source().startsEmptyUnconfirmed()) {
-            plan = plan.warningEvent(
-                    "EmptyStartUnconfirmed",
-                    "with spec.restoreFrom.optional, a mistyped path starts an empty cluster:"
-                            + " set spec.restoreFrom.requireMarker to true");
-        }
         for (var pod : target.inventory().pods().values()) {
             plan = RestoreWarnings.addOfFetch(plan, pod);
         }
@@ -110,7 +104,7 @@ public final class RestoreSteps {
             plan = plan.warningEvent(
                     RestoreWarnings.RESTART_CLIENTS, "if they have used the former cluster, " + clients.get());
         }
-        return Contribution.of(RestoreWarnings.addUnnamedState(plan, restore.source(), "spec.restoreFrom."));
+        return Contribution.of(plan);
     }
 
     /** An empty start reports no revision. */
@@ -146,7 +140,7 @@ public final class RestoreSteps {
                 : UndoChoice.of(target, any));
         var upkeep = target.deleteLeftovers(choice.map(SourceChoice::readers).orElse(List.of()))
                 .and(completeRecord())
-                .and(target.refuseOtherIds());
+                .and(target.refuseUnsafeRequests());
         if (upkeep.hasSteps()) {
             return upkeep;
         }
@@ -227,7 +221,7 @@ public final class RestoreSteps {
                                         : null,
                                 null,
                                 request.undoKeys(),
-                                request.scheduled() ? true : null,
+                                null,
                                 target.record().formed().stream().anyMatch(view::hasData) ? true : null)
                         .json(),
                 Boolean.TRUE.equals(request.spec().keepVolumes()),

@@ -15,7 +15,6 @@ import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
-import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
@@ -62,22 +61,17 @@ record RestoreTarget(ClusterView view) {
 
     /** The valid requests that have not ended, including those that are overdue. */
     Stream<RestoreRequest> openRequests() {
-        return unansweredRequests().filter(any -> any.spec().isFor(record().clusterId()));
+        return unansweredRequests()
+                .filter(request ->
+                        Safeguards.findRefusal(request, record().clusterId()).isEmpty());
     }
 
-    /** Ends the requests that name another cluster ID. Not for a cluster with a restore under way, which changes the ID. */
-    Plan<ClusterStatus> refuseOtherIds() {
-        long id = record().clusterId();
+    /** Ends the requests that fail their {@link Safeguards}. Not for a cluster with a restore under way, which changes the ID. */
+    Plan<ClusterStatus> refuseUnsafeRequests() {
         var plan = Plan.<ClusterStatus>withoutStatus();
-        for (var request :
-                unansweredRequests().filter(any -> !any.spec().isFor(id)).toList()) {
-            plan = request.refuse(
-                    plan,
-                    new ProgramResult.Failed(
-                            "ClusterIdMismatch",
-                            "spec.clusterId is " + request.spec().clusterId() + ", and the cluster has the ID "
-                                    + Long.toHexString(id)
-                                    + ". A cluster gets a new ID when it is restored or created again"));
+        for (var request : unansweredRequests().toList()) {
+            var refusal = Safeguards.findRefusal(request, record().clusterId());
+            plan = refusal.isPresent() ? request.refuse(plan, refusal.get()) : plan;
         }
         return plan;
     }

@@ -5,7 +5,6 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.spec.AuthSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,20 +16,6 @@ final class RestoreWarnings {
     static final String RESTART_CLIENTS = "RestartClients";
 
     private RestoreWarnings() {}
-
-    /** @param field the field that contains the source, with a dot at its end */
-    static <S> Plan<S> addUnnamedState(Plan<S> plan, RestoreSource source, String field) {
-        boolean named = source.to() != null
-                || source.snapshot() != null
-                || source.file() != null
-                || Boolean.TRUE.equals(source.optional());
-        return named
-                ? plan
-                : plan.warningEvent(
-                        "StateNotNamed",
-                        "the restore names no state, so it takes a snapshot that may be older than other"
-                                + " data in the store: set " + field + "to: {latest: true}, or " + field + "snapshot");
-    }
 
     /** The warning of the program that has fetched the data, which runs before the new member starts. */
     static <S> Plan<S> addOfFetch(Plan<S> plan, PodView pod) {

@@ -110,8 +110,9 @@ public final class ClusterFixture {
         return this;
     }
 
-    /** Requests a restore; the spec has single quotation marks. */
-    public void restored(String spec) {
+    /** Requests a restore; the spec has single quotation marks, and gets the ID of this cluster. */
+    public void restored(String fields) {
+        String spec = "{'clusterId':'" + Long.toHexString(view().clusterId()) + "'," + fields.substring(1);
         requests.add(new RestoreRequest(
                 "ns",
                 "r-restore",
@@ -126,7 +127,7 @@ public final class ClusterFixture {
                 Map.of(),
                 null,
                 null,
-                false));
+                null));
     }
 
     /** Three members that have formed a cluster. */

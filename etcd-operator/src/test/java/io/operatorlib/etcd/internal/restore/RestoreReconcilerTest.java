@@ -67,7 +67,7 @@ final class RestoreReconcilerTest {
                 outcome == null ? Map.of() : Map.of(RestoreRequest.OUTCOME, outcome),
                 null,
                 null,
-                false);
+                null);
     }
 
     private void restoring(@Nullable String source) {
@@ -173,7 +173,7 @@ final class RestoreReconcilerTest {
     @Test
     void aRestoreWaitsForItsCluster() {
         clusters.clear();
-        assertThat(ready()).startsWith("False ClusterMissing").contains("create it");
+        assertThat(ready()).startsWith("False ClusterMissing").contains("spec.restoreFrom");
         assertThat(requested()).containsEntry("cluster-uid", "");
     }
 
@@ -271,35 +271,10 @@ final class RestoreReconcilerTest {
     }
 
     @Test
-    void aRestoreWithoutAClusterIdIsWarnedOfOnce() {
-        assertThat(plan().events()).extracting(Plan.Note::reason).containsExactly("StateNotNamed", "ClusterIdMissing");
-        requests.add(request(null));
-        assertThat(plan().events()).isEmpty();
-        requests.clear();
-        spec = parse("{'cluster':'db','member':'db-a','clusterId':'1f'}");
-        assertThat(plan().events()).isEmpty();
-    }
-
-    @Test
     void newFieldsDoNotChangeAStoredDecision() {
         String stored = "{\"cluster\":\"db\",\"undo\":\"wrong\"}";
         assertThat(parse("{'cluster':'db','undo':'wrong','backup':'','clusterId':''}")
                         .decision("back"))
                 .isEqualTo(BackupNames.hash("back " + stored));
-    }
-
-    @Test
-    void aRestoreThatNamesNoStateIsWarnedOfWhenItIsRequested() {
-        assertThat(plan().events().toString()).contains("StateNotNamed", "spec.to: {latest: true}");
-
-        for (String named : List.of(
-                "backup: b, to: {latest: true}",
-                "backup: b, snapshot: 'a.db'",
-                "undo: r",
-                "member: m",
-                "bestVolume: true")) {
-            spec = parse("{cluster: db, " + named + "}");
-            assertThat(plan().events().toString()).doesNotContain("StateNotNamed");
-        }
     }
 }

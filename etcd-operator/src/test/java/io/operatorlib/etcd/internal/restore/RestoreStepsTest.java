@@ -55,7 +55,7 @@ final class RestoreStepsTest {
 
     @Test
     void theRestoreIsRecordedBeforeItsPodIsCreatedBesideTheOldMembers() {
-        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
+        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'},'snapshot':'a.db'}");
         var first = steps();
         assertThat(first).singleElement().isInstanceOf(Planned.Patch.class);
         patched(first.get(0));
@@ -172,7 +172,7 @@ final class RestoreStepsTest {
     void theRevisionRisesAlsoIfTheClockHasGoneBack() {
         long ahead = 5_000_000_000_000_000L;
         cluster.maps.get(0).getMetadata().putAnnotationsItem("etcd.database.coreos.com/restored-revision", "" + ahead);
-        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
+        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'},'snapshot':'a.db'}");
         patched(steps().get(0));
 
         var pod = (V1Pod) ((Planned.Create) steps().get(1)).object();
@@ -261,7 +261,7 @@ final class RestoreStepsTest {
 
     /** Begins a restore, and returns the pod of its new member. */
     private V1Pod beginWith(V1ContainerStatus fetch) {
-        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'}}");
+        request("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'},'snapshot':'a.db'}");
         patched(steps().get(0));
         var pod = ClusterFixture.observed((V1Pod) ((Planned.Create) steps().get(1)).object());
         cluster.pods.put(pod.getMetadata().getName(), pod);

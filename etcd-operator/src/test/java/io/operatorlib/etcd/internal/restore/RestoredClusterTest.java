@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 
 /** The bootstrap of a cluster with the data of a snapshot. */
 final class RestoredClusterTest {
-    private static final String FROM = "'restoreFrom':{'store':{'type':'S3','path':'backups/etcd','secret':'s3'}}";
+    private static final String FROM =
+            "'restoreFrom':{'to':{'latest':true},'store':{'type':'S3','path':'backups/etcd','secret':'s3'}}";
     private static final String SPEC = "{'size':3,'version':'3.6.16'," + FROM + "}";
     private static final Optional<String> IMAGE = Optional.of("operator:2");
 
@@ -148,9 +149,10 @@ final class RestoredClusterTest {
 
     @Test
     void aSnapshotCanBeChosenAndThatOfAnotherClusterToo() {
-        cluster.edited(SPEC.replace("}}}", "},'cluster':'shop/old','snapshot':'20300101T000000.000Z.db'}}"));
+        String withoutState = SPEC.replace("'to':{'latest':true},", "");
+        cluster.edited(withoutState.replace("}}}", "},'cluster':'shop/old','snapshot':'20300101T000000.000Z.db'}}"));
         assertThat(fetch()).containsSequence("--from", "s3://backups/etcd/shop/old/20300101T000000.000Z.db");
-        cluster.edited(SPEC.replace("}}}", "},'file':'by-hand.db'}}"));
+        cluster.edited(withoutState.replace("}}}", "},'file':'by-hand.db'}}"));
         assertThat(fetch()).containsSequence("--from", "s3://backups/etcd/by-hand.db", "--without-manifest");
     }
 

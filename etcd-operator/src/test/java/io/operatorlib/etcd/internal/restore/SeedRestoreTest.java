@@ -62,6 +62,14 @@ class SeedRestoreTest {
         assertThat(spec.problem().orElseThrow()).startsWith("spec.to");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", optional: false", ", snapshot: '', file: ''"})
+    void aNewClusterMustNameAState(String fields) {
+        var source = Codec.SHARED.decode(RestoreSource.class, Json.parse("{volume: {claimName: a}" + fields + "}"));
+        assertThat(SeedRestore.problem(source, "3.6.16").orElseThrow())
+                .contains("names no state", "spec.restoreFrom.to: {latest: true}");
+    }
+
     @Test
     void onlyTheLatestStateCanBeOptional() {
         assertThat(problem(",\"to\":{\"latest\":true}")).isEmpty();

@@ -8,6 +8,7 @@ import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
+import io.operatorlib.etcd.internal.restore.Restoration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class ClusterCertificatesTest {
         var cluster = running();
         cluster.restored("{'cluster':'db','member':'db-a'}");
         var begun = (Planned.Patch) steps(cluster).stream()
-                .filter(Planned.Patch.class::isInstance)
+                .filter(step -> step instanceof Planned.Patch && step.toString().contains(Restoration.ANNOTATION))
                 .findFirst()
                 .orElseThrow();
         var metadata = (Map<String, Map<String, String>>)

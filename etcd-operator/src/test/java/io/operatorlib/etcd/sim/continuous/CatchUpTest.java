@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.CrashSample;
 import io.operatorlib.etcd.model.database.ModelDatabases;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
@@ -75,7 +76,8 @@ final class CatchUpTest {
             cluster.model().uploaders().reachable(false);
             cluster.kubernetes().create(RESOURCES + "etcdrestores", """
     {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore", "metadata": {"name": "back"},
-     "spec": {"cluster": "db", "store": {"type": "S3", "path": "backups/etcd"}}}""");
+     "spec": {"cluster": "db", %s}}""".formatted(
+                            RestoreFields.complete(cluster, "store: {type: S3, path: 'backups/etcd'}")));
 
             waitsFor(cluster, Duration.ofSeconds(15));
             assertThat(cluster.model().leader(old)).isPresent();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.etcd.CrashSample;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InstallManifestRbac;
@@ -242,9 +243,10 @@ final class ContinuousBackupTest {
             var backup = BackedUpCluster.uploading(sim);
             var cluster = backup.cluster();
             long old = cluster.state().newest();
-            cluster.kubernetes().create(RESOURCES + "etcdrestores", """
+            cluster.kubernetes()
+                    .create(RESOURCES + "etcdrestores", """
                     {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore", "metadata": {"name": "back"},
-                     "spec": {"cluster": "db", "backup": "all"}}""");
+                     "spec": {"cluster": "db", %s}}""".formatted(RestoreFields.complete(cluster, "backup: all")));
             backup.eventually(
                     "the old member stops", () -> cluster.model().running(old).isEmpty());
             cluster.model().uploaders().reads(false);

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.sim.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
@@ -25,9 +26,10 @@ class ClosedRestoreTest {
             Supplier<String> restore = () -> cluster.kubernetes().list(restores).toString();
             String member = cluster.state().listed().iterator().next();
 
-            cluster.kubernetes().create(restores, json("""
+            cluster.kubernetes()
+                    .create(restores, json("""
                     {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdRestore, metadata: {name: back},
-                     spec: {cluster: db, member: %s}}""".formatted(member)));
+                     spec: {cluster: db, %s}}""".formatted(RestoreFields.complete(cluster, "member: " + member))));
             sim.pass(Duration.ofMinutes(1));
 
             assertThat(restore.get()).contains("MembersJoin", "typo", "admits no clients");

@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.etcd.model.LogEntry;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimulationFailure;
@@ -57,7 +58,7 @@ class RestoreMistakesTest {
     }
 
     private void declare(String name, String source) {
-        create(RESTORES, "EtcdRestore", name, source);
+        create(RESTORES, "EtcdRestore", name, RestoreFields.complete(cluster, source));
     }
 
     private Map<String, String> keys() {
@@ -310,21 +311,6 @@ class RestoreMistakesTest {
         assertThat(keys()).containsKey("kept");
     }
 
-    @Test
-    void aFinishedRestoreThatGetsThePresentClusterIdDoesNotRunAgain() {
-        start(1, true);
-        restore("old", STORE);
-        long restored = cluster.state().newest();
-        cluster.kubernetes().delete(RESTORES + "/old");
-        sim.pass(Duration.ofSeconds(5));
-
-        declare("old", STORE + ", clusterId: '" + Long.toHexString(restored) + "'");
-        sim.pass(Duration.ofSeconds(20));
-
-        assertThat(status("old")).contains("AlreadyRestored");
-        assertThat(cluster.state().newest()).isEqualTo(restored);
-    }
-
     private void stop(EtcdProcess member) {
         cluster.model().fails(member.flags.name());
         cluster.model().kill(member);
@@ -353,8 +339,7 @@ class RestoreMistakesTest {
             cluster.isGone();
             cluster.editSpec(
                     "restoreFrom",
-                    JsonParser.parseString("{optional: true, requireMarker: true, " + STORE + "}")
-                            .toString());
+                    JsonParser.parseString("{optional: true,  " + STORE + "}").toString());
             cluster.create(3);
             sim.eventually(TestCluster.CONVERGED, "a pod restores", () -> pods().contains("--require-marker"));
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.etcd.model.LogEntry;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
@@ -109,21 +110,6 @@ class RestoreTargetsTest {
     }
 
     @Test
-    void onlyABackupWithoutAScheduleNamesAState() {
-        create("EtcdBackup", "yearly", STORE + ", " + KEYS + ", schedule: {cron: '0 0 1 1 *'}");
-        for (String backup : List.of("once", "yearly")) {
-            create("EtcdRestore", backup, "backup: " + backup);
-            String owner = "default/" + backup;
-            sim.eventually(
-                    Duration.ofMinutes(1),
-                    "the new member has a pod",
-                    () -> listPods().contains(owner));
-            assertThat(listPods().contains("--scheduled")).as(backup).isEqualTo(backup.equals("yearly"));
-            reports("EtcdRestore", backup, "Restored");
-        }
-    }
-
-    @Test
     void anUndoCanBeUndoneAfterTheFirstRestoreWasDeleted() {
         create("EtcdRestore", "back", "backup: once");
         reports("EtcdRestore", "back", "Restored");
@@ -219,7 +205,8 @@ class RestoreTargetsTest {
         return TestCluster.CLUSTERS.replace("etcdcluster", kind.toLowerCase(Locale.ROOT));
     }
 
-    private void create(String kind, String name, String fields) {
+    private void create(String kind, String name, String given) {
+        String fields = kind.equals("EtcdRestore") ? RestoreFields.complete(cluster, given) : given;
         String manifest = "{apiVersion: 'etcd.database.coreos.com/v1', kind: " + kind + ", metadata: {name: " + name
                 + "}, spec: {cluster: db, " + fields + "}}";
         cluster.kubernetes().create(path(kind), Json.parse(manifest).toString());

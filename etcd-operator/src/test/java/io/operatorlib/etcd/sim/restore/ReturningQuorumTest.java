@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonParser;
 import io.operatorlib.etcd.model.EtcdProcess;
 import io.operatorlib.etcd.model.LogEntry;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
@@ -58,7 +59,8 @@ class ReturningQuorumTest {
                             RESTORES,
                             JsonParser.parseString("""
                     {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdRestore, metadata: {name: recovery},
-                     spec: {cluster: db, %s}}""".formatted(source)).toString());
+                     spec: {cluster: db, %s}}""".formatted(RestoreFields.complete(cluster, source)))
+                                    .toString());
         }
 
         void loseQuorum(Return kind) {

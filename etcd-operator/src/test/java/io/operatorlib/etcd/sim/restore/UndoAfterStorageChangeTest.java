@@ -3,6 +3,7 @@ package io.operatorlib.etcd.sim.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
@@ -58,7 +59,7 @@ class UndoAfterStorageChangeTest {
     private static void restore(TestCluster cluster, String name, String source, String reason) {
         String manifest = """
                 {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdRestore, metadata: {name: %s},
-                 spec: {cluster: db, %s}}""".formatted(name, source);
+                 spec: {cluster: db, %s}}""".formatted(name, RestoreFields.complete(cluster, source));
         cluster.kubernetes().create(RESTORES, JsonParser.parseString(manifest).toString());
         cluster.eventually(
                 Duration.ofMinutes(2),

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.CrashSample;
 import io.operatorlib.etcd.EtcdAuth;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InstallManifestRbac;
@@ -71,7 +72,8 @@ class EtcdAdmissionTest {
     private static void declare(TestCluster cluster, String kind) {
         cluster.kubernetes().create(GROUP + kind.toLowerCase(Locale.ROOT) + "s", """
                 {"apiVersion": "etcd.database.coreos.com/v1", "kind": "%s", "metadata": {"name": "once"},
-                 "spec": {"cluster": "db", %s}}""".formatted(kind, STORE));
+                 "spec": {"cluster": "db", %s}}""".formatted(
+                        kind, kind.equals("EtcdRestore") ? RestoreFields.complete(cluster, STORE) : STORE));
     }
 
     private TestCluster backedUp(Sim sim) {
@@ -193,7 +195,7 @@ class EtcdAdmissionTest {
             var cluster = backedUp(sim);
             delete(cluster);
             forbidAnonymousClients(cluster);
-            cluster.editSpec("restoreFrom", "{" + STORE + "}");
+            cluster.editSpec("restoreFrom", "{\"snapshot\": \"snapshot-0.db\", " + STORE + "}");
             cluster.editSpec("authentication", SHOP);
             cluster.createOnVolumes(1);
             serves(cluster, 1);

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.gson.JsonObject;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.CrashPoint;
@@ -156,7 +157,9 @@ class EtcdSecrecyTest {
         finish(
                 cluster,
                 "EtcdRestore",
-                "\"member\": \"" + cluster.state().listed().iterator().next() + "\"");
+                RestoreFields.complete(
+                        cluster,
+                        "member: " + cluster.state().listed().iterator().next()));
     }
 
     private static void finish(TestCluster cluster, String kind, String spec) {

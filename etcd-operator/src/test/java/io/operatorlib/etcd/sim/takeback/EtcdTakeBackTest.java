@@ -3,6 +3,7 @@ package io.operatorlib.etcd.sim.takeback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.CrashSample;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.FaultReport;
@@ -270,7 +271,7 @@ class EtcdTakeBackTest {
             site.kubernetes.patch(Comeback.GROUP + "etcdbackups/often", "{\"spec\":{\"schedule\":{\"suspend\":true}}}");
             String declaration = """
                     {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore", "metadata": {"name": "back"},
-                     "spec": {"cluster": "db", %s}}""".formatted(STORE);
+                     "spec": {"cluster": "db", %s}}""".formatted(RestoreFields.complete(site.cluster, STORE));
             site.kubernetes.create(Comeback.GROUP + "etcdrestores", declaration);
             reports(site, "etcdrestores/back", "\"Restored\"");
             site.settles();
@@ -314,7 +315,7 @@ class EtcdTakeBackTest {
                     () -> !site.cluster.runtime().snapshots().stored().isEmpty());
             site.kubernetes.delete(Comeback.GROUP + "etcdbackups/once");
             site.loseAllButVolumes();
-            site.cluster.editSpec("restoreFrom", "{" + STORE + "}");
+            site.cluster.editSpec("restoreFrom", "{\"snapshot\": \"snapshot-0.db\", " + STORE + "}");
             site.cluster.createOnVolumes(3);
             sim.pass(Duration.ofMinutes(1));
             site.settles();
@@ -324,9 +325,10 @@ class EtcdTakeBackTest {
             site.answer("To take back");
             site.isBack();
 
-            site.kubernetes.create(Comeback.GROUP + "etcdrestores", """
+            site.kubernetes.create(
+                    Comeback.GROUP + "etcdrestores", """
                     {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdRestore", "metadata": {"name": "back"},
-                     "spec": {"cluster": "db", %s}}""".formatted(STORE));
+                     "spec": {"cluster": "db", %s}}""".formatted(RestoreFields.complete(site.cluster, STORE)));
             reports(site, "etcdrestores/back", "MembersJoin");
             site.kubernetes.create(site.delete("orphan"));
             reports(site, "etcdrestores/back", "\"Restored\"");

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.sim.takeback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.sim.RestoreFields;
 import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
@@ -154,14 +155,17 @@ class LostLabelsTest {
             site.cluster.createOnVolumes(1);
             site.settles();
             String manifest = """
-                    {"apiVersion": "etcd.database.coreos.com/v1", "kind": "KIND", "metadata": {"name": "db-once"},
-                     "spec": {"cluster": "db", "store": {"type": "S3", "path": "backups/etcd"}}}""";
-            site.kubernetes.create(Comeback.GROUP + "etcdbackups", manifest.replace("KIND", "EtcdBackup"));
+                    {"apiVersion": "etcd.database.coreos.com/v1", "kind": "%s", "metadata": {"name": "db-once"},
+                     "spec": {"cluster": "db", %s}}""";
+            String store = "\"store\": {\"type\": \"S3\", \"path\": \"backups/etcd\"}";
+            site.kubernetes.create(Comeback.GROUP + "etcdbackups", manifest.formatted("EtcdBackup", store));
             site.await(
                     "a snapshot",
                     () -> !site.cluster.runtime().snapshots().stored().isEmpty());
             site.kubernetes.delete(Comeback.GROUP + "etcdbackups/db-once");
-            site.kubernetes.create(Comeback.GROUP + "etcdrestores", manifest.replace("KIND", "EtcdRestore"));
+            site.kubernetes.create(
+                    Comeback.GROUP + "etcdrestores",
+                    manifest.formatted("EtcdRestore", RestoreFields.complete(site.cluster, store)));
             site.await(
                     "it has begun",
                     () -> site.kubernetes.list(TestCluster.PODS).toString().contains("etcd-restore"));

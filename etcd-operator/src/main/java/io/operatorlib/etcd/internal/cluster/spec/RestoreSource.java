@@ -85,9 +85,10 @@ public record RestoreSource(
     public static final String FILE_ADVICE =
             "must be a path below that of the store or the volume, such as 2030/db.snapshot";
 
-    /** Tells whether any path without snapshots starts an empty cluster, also a mistyped one. */
-    public boolean startsEmptyUnconfirmed() {
-        return Boolean.TRUE.equals(optional) && !Boolean.TRUE.equals(requireMarker);
+    /** Tells whether it says which of the states in the store is meant. */
+    public boolean namesState() {
+        return Stream.of(to, EmptyValues.text(snapshot), EmptyValues.text(file)).anyMatch(Objects::nonNull)
+                || Boolean.TRUE.equals(optional);
     }
 
     /**

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param removesSeed whether {@code SeedRemoval} applies to a new cluster. Null for those of earlier releases, because an upgrade of
  *     the operator replaces no member
  * @param undoKeys for the snapshot of the present members, if the source has no keys
- * @param scheduled true if {@code backup} has a schedule, so that its name stands for no particular state; otherwise null
+ * @param scheduled true if an earlier release has begun a restore that names only a {@code backup} with a schedule; otherwise null
  * @param replacesData true if a member has data, so that {@code latest} must not fall back to an earlier state; otherwise null
  */
 public record SeedRestore(
@@ -85,7 +85,13 @@ public record SeedRestore(
         return source.targetProblem("spec.restoreFrom.")
                 .or(() -> problem("spec.restoreFrom.", source))
                 .or(() -> podProblem("spec.restoreFrom.", source))
-                .or(() -> RestoreSource.versionProblem(version));
+                .or(() -> RestoreSource.versionProblem(version))
+                .or(
+                        () -> source.namesState()
+                                ? Optional.empty()
+                                : Optional.of(
+                                        "spec.restoreFrom names no state: set spec.restoreFrom.to: {latest: true} for the newest"
+                                                + " data in the store, or spec.restoreFrom.snapshot to the name of a snapshot"));
     }
 
     /**
@@ -244,7 +250,7 @@ public record SeedRestore(
             }
             if (Boolean.TRUE.equals(source.optional())) {
                 arguments.add("--or-empty");
-                if (!source.startsEmptyUnconfirmed()) {
+                if (revision != null) { // otherwise the recorded image does not know the option
                     arguments.add("--require-marker");
                 }
             }

@@ -97,7 +97,7 @@ final class PodSettingsTest {
     @Test
     void aRestoreFollowsItsClusterAndHasItsOwnSettings() {
         var pod = pod("resources: {limits: {cpu: 2, memory: 1Gi}}, pod: {labels: {a: cluster, b: cluster}, " + TEMPLATE
-                + "}, restoreFrom: {volume: {claimName: v}, pod: {labels: {b: own, app: own}, template: {spec: {"
+                + "}, restoreFrom: {to: {latest: true}, volume: {claimName: v}, pod: {labels: {b: own, app: own}, template: {spec: {"
                 + "initContainers: [{name: fetch-snapshot, env: [{name: A, value: b}]}]}}}}");
         var steps = pod.getSpec().getInitContainers();
 
@@ -128,8 +128,8 @@ final class PodSettingsTest {
             {limits: {cpu: 2}}                    | {limits: {memory: '0.5Gi'}}  | {limits: {memory: '536870912'}}
             """)
     void theProgramOfARestoreHasValidResourcesAndEnoughMemory(String cluster, String own, String expected) {
-        var pod =
-                pod("resources: " + cluster + ", restoreFrom: {volume: {claimName: v}, pod: {resources: " + own + "}}");
+        var pod = pod("resources: " + cluster
+                + ", restoreFrom: {to: {latest: true}, volume: {claimName: v}, pod: {resources: " + own + "}}");
 
         assertThat(json(pod.getSpec().getInitContainers().get(0).getResources()))
                 .isEqualTo(Json.parse(expected));

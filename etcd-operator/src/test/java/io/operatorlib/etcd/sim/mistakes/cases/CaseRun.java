@@ -129,7 +129,15 @@ public final class CaseRun {
         judge.expectRestore();
         create(Sight.BACKUPS, "backup", fields);
         await("no snapshot is taken", () -> testbed.list(Sight.BACKUPS).stream().anyMatch(Sight::isReady));
-        create(Sight.RESTORES, "restore", fields);
+        String key = Json.text(testbed.list(Sight.BACKUPS).get(0), "status", "snapshot", "key");
+        create(
+                Sight.RESTORES,
+                "restore",
+                "spec: {cluster: db, clusterId: '%s', snapshot: '%s', store: %s}"
+                        .formatted(
+                                Json.text(sight().cluster(), "status", "clusterId"),
+                                key.substring(key.lastIndexOf('/') + 1),
+                                testbed.store()));
         await("the restore does not begin", () -> sight().anyShows("restore-snapshot"));
     }
 

@@ -40,7 +40,7 @@ spec:
   policyName: etcd-deletion-protection
   validationActions: [Deny]
 ---
-# Refuses a deletion that would overtake the edit to retention: Retain. The operator first has to remove the owner of the claims.
+# Refuses a deletion that would overtake the removal of retention: Delete. The operator first has to remove the owner of the claims.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -74,10 +74,10 @@ spec:
         : (oldObject.metadata.generation == 1 || oldObject.metadata.generation == oldObject.?status.?observedGeneration.orValue(0))
   validations:
     - expression: >-
-        oldObject.spec.storage.persistent.?retention.orValue('') != 'Retain' || variables.applied
+        oldObject.spec.storage.persistent.?retention.orValue('') == 'Delete' || variables.applied
         || has(namespaceObject.metadata.deletionTimestamp)
       message: >-
-        the operator has not applied the retention Retain yet, so the volumes would be deleted. Try again in a moment.
+        the operator has not applied the retention yet, so the volumes would be deleted. Try again in a moment.
         If no operator runs, add --cascade=orphan, which keeps the volumes and the pods
       reason: Forbidden
 ---
@@ -115,10 +115,10 @@ spec:
         !has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'
   validations:
     - expression: >-
-        oldObject.spec.storage.persistent.?retention.orValue('') == 'Retain' || has(namespaceObject.metadata.deletionTimestamp)
+        oldObject.spec.storage.persistent.?retention.orValue('') != 'Delete' || has(namespaceObject.metadata.deletionTimestamp)
       messageExpression: >-
-        "this deletes the volumes of " + oldObject.metadata.name + " with all data. To guard a cluster, set
-        spec.deletionProtection to true, or spec.storage.persistent.retention to Retain"
+        "this deletes the volumes of " + oldObject.metadata.name + " with all data. To keep the volumes of a cluster,
+        remove spec.storage.persistent.retention"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -159,7 +159,7 @@ spec:
         || oldObject.metadata.?annotations[?'etcd.database.coreos.com/allow-deletion'].orValue('') == 'true'
         || has(namespaceObject.metadata.deletionTimestamp)
       messageExpression: >-
-        "this Secret has the key of an etcd cluster's CA, and is deleted with that cluster. To delete it now,
+        "this Secret has the key of an etcd cluster's CA, and goes with its data. To delete it now,
         first run: kubectl -n " + request.namespace + " annotate --overwrite secret " + oldObject.metadata.name
         + " etcd.database.coreos.com/allow-deletion=true"
       reason: Forbidden
@@ -197,7 +197,9 @@ spec:
     - name: not-by-a-controller
       expression: "!request.?options.?preconditions.?uid.hasValue()"
   validations:
-    - expression: has(oldObject.metadata.ownerReferences) || has(namespaceObject.metadata.deletionTimestamp)
+    - expression: >-
+        oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'EtcdCluster')
+        || has(namespaceObject.metadata.deletionTimestamp)
       message: this deletes the CA of an etcd cluster. If you take that cluster back, its clients need new certificates
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -26,23 +26,14 @@ spec:
       expression: >-
         has(object.spec.authentication) ? object.spec.authentication.?enabled.orValue(false) == true
         : object.spec.?userSecret.orValue('') != ''
-    - name: tlsRequired
-      expression: >-
-        has(object.spec.tls) ? object.spec.tls.?clients.orValue('') == 'Required'
-        : dyn(object.spec).?legacy.?TLS.?static.hasValue()
+    # Without spec.tls, only the operator knows what the members have. It reports that in the condition SettingsSafe.
+    - name: plainText
+      expression: object.spec.?tls.?clients.orValue('') in ['Disabled', 'Optional']
   validations:
-    - expression: object.spec.?storage.?persistent.hasValue()
-      message: the members have no volumes, so the data is lost with their pods. Set spec.storage.persistent
-    - expression: object.spec.?options.?autoCompactionRetention.orValue('').matches('[1-9]')
-      message: >-
-        etcd keeps all history, and refuses writes when it reaches its quota. Set spec.options.autoCompactionMode and
-        spec.options.autoCompactionRetention, unless a client compacts, as kube-apiserver does
-    - expression: "!variables.users || variables.tlsRequired"
+    - expression: "!variables.users || !variables.plainText"
       message: >-
         passwords can travel in plain text, and without TLS the peer port bypasses authentication.
         Set spec.tls.clients to Required
-    - expression: variables.users || variables.tlsRequired
-      message: any client that reaches the cluster can read and write all keys. Set spec.tls.clients to Required
     - expression: object.spec.?tls.?requireClientCertificate.orValue(true) || variables.users
       message: >-
         any client can read and write all keys. Enable spec.authentication, or remove spec.tls.requireClientCertificate

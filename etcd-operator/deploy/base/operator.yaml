@@ -471,8 +471,8 @@ spec:
   - name: applied
     expression: "size(variables.reported) > 0 ? variables.reported[0].status == 'True' || variables.reported[0].reason == 'ClaimTerminating' : (oldObject.metadata.generation == 1 || oldObject.metadata.generation == oldObject.?status.?observedGeneration.orValue(0))"
   validations:
-  - expression: "oldObject.spec.storage.persistent.?retention.orValue('') != 'Retain' || variables.applied || has(namespaceObject.metadata.deletionTimestamp)"
-    message: "the operator has not applied the retention Retain yet, so the volumes would be deleted. Try again in a moment. If no operator runs, add --cascade=orphan, which keeps the volumes and the pods"
+  - expression: "oldObject.spec.storage.persistent.?retention.orValue('') == 'Delete' || variables.applied || has(namespaceObject.metadata.deletionTimestamp)"
+    message: "the operator has not applied the retention yet, so the volumes would be deleted. Try again in a moment. If no operator runs, add --cascade=orphan, which keeps the volumes and the pods"
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -512,8 +512,8 @@ spec:
   - name: first-cascading-deletion
     expression: "!has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'"
   validations:
-  - expression: "oldObject.spec.storage.persistent.?retention.orValue('') == 'Retain' || has(namespaceObject.metadata.deletionTimestamp)"
-    messageExpression: "\"this deletes the volumes of \" + oldObject.metadata.name + \" with all data. To guard a cluster, set spec.deletionProtection to true, or spec.storage.persistent.retention to Retain\""
+  - expression: "oldObject.spec.storage.persistent.?retention.orValue('') != 'Delete' || has(namespaceObject.metadata.deletionTimestamp)"
+    messageExpression: "\"this deletes the volumes of \" + oldObject.metadata.name + \" with all data. To keep the volumes of a cluster, remove spec.storage.persistent.retention\""
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
@@ -556,7 +556,7 @@ spec:
     expression: "!request.?options.?preconditions.?uid.hasValue()"
   validations:
   - expression: "!oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'EtcdCluster') || oldObject.metadata.?annotations[?'etcd.database.coreos.com/allow-deletion'].orValue('') == 'true' || has(namespaceObject.metadata.deletionTimestamp)"
-    messageExpression: "\"this Secret has the key of an etcd cluster's CA, and is deleted with that cluster. To delete it now, first run: kubectl -n \" + request.namespace + \" annotate --overwrite secret \" + oldObject.metadata.name + \" etcd.database.coreos.com/allow-deletion=true\""
+    messageExpression: "\"this Secret has the key of an etcd cluster's CA, and goes with its data. To delete it now, first run: kubectl -n \" + request.namespace + \" annotate --overwrite secret \" + oldObject.metadata.name + \" etcd.database.coreos.com/allow-deletion=true\""
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -599,7 +599,7 @@ spec:
   - name: not-by-a-controller
     expression: "!request.?options.?preconditions.?uid.hasValue()"
   validations:
-  - expression: "has(oldObject.metadata.ownerReferences) || has(namespaceObject.metadata.deletionTimestamp)"
+  - expression: "oldObject.metadata.?ownerReferences.orValue([]).exists(owner, owner.kind == 'EtcdCluster') || has(namespaceObject.metadata.deletionTimestamp)"
     message: "this deletes the CA of an etcd cluster. If you take that cluster back, its clients need new certificates"
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -681,17 +681,11 @@ spec:
   variables:
   - name: users
     expression: "has(object.spec.authentication) ? object.spec.authentication.?enabled.orValue(false) == true : object.spec.?userSecret.orValue('') != ''"
-  - name: tlsRequired
-    expression: "has(object.spec.tls) ? object.spec.tls.?clients.orValue('') == 'Required' : dyn(object.spec).?legacy.?TLS.?static.hasValue()"
+  - name: plainText
+    expression: "object.spec.?tls.?clients.orValue('') in ['Disabled', 'Optional']"
   validations:
-  - expression: "object.spec.?storage.?persistent.hasValue()"
-    message: "the members have no volumes, so the data is lost with their pods. Set spec.storage.persistent"
-  - expression: "object.spec.?options.?autoCompactionRetention.orValue('').matches('[1-9]')"
-    message: "etcd keeps all history, and refuses writes when it reaches its quota. Set spec.options.autoCompactionMode and spec.options.autoCompactionRetention, unless a client compacts, as kube-apiserver does"
-  - expression: "!variables.users || variables.tlsRequired"
+  - expression: "!variables.users || !variables.plainText"
     message: "passwords can travel in plain text, and without TLS the peer port bypasses authentication. Set spec.tls.clients to Required"
-  - expression: "variables.users || variables.tlsRequired"
-    message: "any client that reaches the cluster can read and write all keys. Set spec.tls.clients to Required"
   - expression: "object.spec.?tls.?requireClientCertificate.orValue(true) || variables.users"
     message: "any client can read and write all keys. Enable spec.authentication, or remove spec.tls.requireClientCertificate"
   - expression: "object.spec.?disruptionBudget.?enabled.orValue(true) == true"

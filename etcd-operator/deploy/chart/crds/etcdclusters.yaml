@@ -4,7 +4,7 @@ metadata:
   name: etcdclusters.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.7.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "6"
+    operatorlib.io/schema-revision: "7"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -93,7 +93,7 @@ spec:
                         enum:
                         - Delete
                         - Retain
-                        description: "Whether a volume is deleted or retained when its member is removed or the cluster is deleted. A new EtcdCluster with the same name adopts the retained volumes. Can be changed at any time, without a restart. Default: Delete."
+                        description: "Whether a volume is deleted or retained when its member is removed or the cluster is deleted. A new EtcdCluster with the same name adopts the retained volumes. Can be changed at any time, without a restart. Default: the volumes outlive the cluster, and that of a removed member is deleted."
                       labels:
                         type: object
                         additionalProperties:
@@ -110,7 +110,7 @@ spec:
                 x-kubernetes-validations:
                 - rule: "!(has(self.emptyDir) && has(self.persistent))"
                   message: "set emptyDir or persistent, not both"
-                description: "Storage of the members: emptyDir or persistent. A larger size expands the volumes. A smaller size, another class or another kind of storage replaces the members one at a time. Default: emptyDir."
+                description: "Storage of the members: emptyDir or persistent. A larger size expands the volumes. A smaller size, another class or another kind of storage replaces the members one at a time. Default: for a new cluster, volumes of 8Gi in the default StorageClass; a running cluster keeps its storage."
               resources:
                 type: object
                 properties:
@@ -701,10 +701,10 @@ spec:
                     enum:
                     - periodic
                     - revision
-                    description: "Whether automatic compaction retains history by age (periodic) or by number of revisions. Requires autoCompactionRetention. Default: no automatic compaction."
+                    description: "Whether automatic compaction retains history by age (periodic) or by number of revisions. Requires autoCompactionRetention. Default: a new cluster keeps an hour of history; a running cluster keeps what its members have."
                   autoCompactionRetention:
                     type: string
-                    description: "History to retain: a duration such as 30m or a number of hours in periodic mode, or a number of revisions in revision mode."
+                    description: "History to retain: a duration such as 30m or a number of hours in periodic mode, or a number of revisions in revision mode. 0 turns compaction off, for clients that compact themselves."
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: "self == '' || (self.matches('^[0-9]+(h|m|s)?$'))"
@@ -997,7 +997,8 @@ spec:
                     enum:
                     - Optional
                     - Required
-                    description: "Whether clients must use TLS. Optional also accepts plain text on the same port, so that you can migrate clients. Peer traffic is encrypted in both cases."
+                    - Disabled
+                    description: "Whether clients must use TLS. Optional also accepts plain text on the same port, so that you can migrate clients. Peer traffic is encrypted in both cases. Disabled turns off TLS for clients and peers, and the other fields then have no effect."
                   secrets:
                     type: object
                     properties:
@@ -1044,7 +1045,7 @@ spec:
                     pattern: "^(Validated|Direct)?$"
                 required:
                 - clients
-                description: "TLS for client and peer connections. Default: plain text."
+                description: "TLS for client and peer connections. Default: a new cluster requires TLS, with certificates from the operator; a running cluster keeps what its members have."
               userSecret:
                 type: string
                 description: "Name of a Secret with the keys username and password, which the operator uses to log in to etcd. The user needs the root role. Default: no login."
@@ -1243,13 +1244,16 @@ spec:
                         description: "Whether to replace a corrupt member. If false, it is only reported and removed from the client Service. Default: true."
                     description: "Periodic comparison of the members' data to detect corruption."
                 description: "Defragmentation, corruption checks and on-demand operations. Editing these settings restarts no member, unless you add a request that does."
+              legacyDefaults:
+                type: boolean
+                description: "Set in a cluster that was written as v1beta2. If true, a new cluster has no TLS, volumes or compaction unless the spec asks for them. It has no effect on a running cluster. Default: false."
             required:
             - version
             x-kubernetes-validations:
             - rule: "has(self.size)"
               message: "size is missing: set the number of members of the cluster"
               fieldPath: ".size"
-            - rule: "!has(self.size) || self.size != 0 || (has(self.storage) && has(self.storage.persistent))"
+            - rule: "!has(self.storage) || !has(self.storage.emptyDir) || (!has(self.size) || self.size != 0 || (has(self.storage) && has(self.storage.persistent)))"
               message: "size 0 stops all pods and keeps their volumes, and needs storage.persistent: without it all data would be lost"
               fieldPath: ".size"
             - rule: "has(self.image) && self.image == '' || has(self.repository) && self.repository == '' || (!has(self.image) || !has(self.repository))"

@@ -65,7 +65,7 @@ public final class Observed<S, T> {
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
 
     /** The unknown states that were read, and {@code Resource} for an absent status. The engine prunes nothing, and ends no cleanup, by a plan that depends on one of them. */
-    private final Set<Class<?>> unknownReads = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> unknownReads;
 
     private Observed(Builder<S, T> builder) {
         this.kind = builder.kind;
@@ -83,6 +83,25 @@ public final class Observed<S, T> {
         this.nonce = builder.nonce;
 
         this.restMissing = builder.restMissing;
+        this.unknownReads = ConcurrentHashMap.newKeySet();
+    }
+
+    private Observed(Observed<S, T> original, S spec) {
+        this.kind = original.kind;
+        this.stored = original.stored;
+        this.resource = new Resource<>(original.meta(), spec, original.resource.status());
+        this.unknown = original.unknown;
+        this.lookedUp = original.lookedUp;
+        this.owned = original.owned;
+        this.watched = original.watched;
+        this.externalStates = original.externalStates;
+        this.causes = original.causes;
+        this.notServed = original.notServed;
+        this.lastOutcome = original.lastOutcome;
+        this.now = original.now;
+        this.nonce = original.nonce;
+        this.restMissing = original.restMissing;
+        this.unknownReads = original.unknownReads; // the engine asks the original which unknown states were read
     }
 
     /**
@@ -168,6 +187,14 @@ public final class Observed<S, T> {
     /** The desired state, as the user wrote it. */
     public S spec() {
         return resource.spec();
+    }
+
+    /**
+     * The same observation with another spec. Use it to fill in omitted fields once, where their meaning depends on what runs, so
+     * that the rest of a reconciler reads a complete spec. The resource in the API server does not change.
+     */
+    public Observed<S, T> withSpec(S spec) {
+        return new Observed<>(this, spec);
     }
 
     /**

@@ -33,7 +33,8 @@ public record Storage(@Nullable EmptyDir emptyDir, @Nullable Persistent persiste
      *
      * @param size for example {@code 8Gi}
      * @param storageClassName by default the default class of the Kubernetes cluster
-     * @param retention what happens to a volume when its member is removed, and when the cluster is deleted
+     * @param retention what happens to a volume when its member is removed, and when the cluster is deleted.
+     *     Without one, it is deleted in the first case, and kept in the second
      */
     public record Persistent(
             String size,

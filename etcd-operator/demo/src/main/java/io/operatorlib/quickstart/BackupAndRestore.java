@@ -86,10 +86,11 @@ public record BackupAndRestore(EtcdAdmin admin, String cluster, String version) 
                 + Json.number(0, snapshot, "sizeBytes") / KILOBYTE + " kB";
     }
 
-    /** Creates the new cluster. */
+    /** Creates the new cluster, which is only a trial, so it needs no volumes. */
     void restore(int size) {
-        admin.apply(EtcdAdmin.cluster(RESTORED, size, version) + "  restoreFrom: {volume: {claimName: " + BACKUP
-                + "}, cluster: " + cluster + ", to: {latest: true}}\n");
+        admin.apply(EtcdAdmin.cluster(RESTORED, size, version)
+                + "  tls: {clients: Required}\n  storage: {emptyDir: {}}\n" + "  restoreFrom: {volume: {claimName: "
+                + BACKUP + "}, cluster: " + cluster + ", to: {latest: true}}\n");
     }
 
     /** What the new cluster waits for. */
@@ -111,8 +112,8 @@ public record BackupAndRestore(EtcdAdmin admin, String cluster, String version) 
     /** The number of keys of the new cluster, which has exactly those that the old one had at the snapshot's revision. */
     int equalKeys() throws InterruptedException {
         var original =
-                Contents.of(admin.endpoints(cluster), snapshot().get("revision").getAsLong());
-        var restored = Contents.of(admin.endpoints(RESTORED), Contents.NEWEST);
+                Contents.of(admin.endpoints(cluster), snapshot().get("revision").getAsLong(), admin.connect(cluster));
+        var restored = Contents.of(admin.endpoints(RESTORED), Contents.NEWEST, admin.connect(RESTORED));
         if (!restored.equals(original)) {
             throw new IllegalStateException("the restored cluster has " + restored.size() + " keys, and " + cluster
                     + " had " + original.size() + " when the snapshot was taken; or their values differ");

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Reads all keys and values of an etcd cluster, to compare two clusters. */
 public final class Contents {
@@ -32,9 +33,15 @@ public final class Contents {
      * @param revision the moment whose data is read, or {@link #NEWEST}
      */
     public static Map<String, String> of(List<String> endpoints, long revision) throws InterruptedException {
+        return of(endpoints, revision, MemberAccess::client);
+    }
+
+    /** @param connection makes the client for a URL */
+    static Map<String, String> of(List<String> endpoints, long revision, Function<String, Client> connection)
+            throws InterruptedException {
         var failures = new TreeMap<String, String>();
         for (String url : endpoints) {
-            try (var client = MemberAccess.client(url)) {
+            try (var client = connection.apply(url)) {
                 return read(client, revision);
             } catch (ExecutionException | TimeoutException e) {
                 failures.put(url, e.toString());

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * The demo: an etcd cluster is created from one manifest, loses a process and a member's data, is resized and upgraded under
- * load, backed up and restored, keeps working without its operator, and is deleted.
+ * load, backed up and restored, keeps working without its operator, returns from a deletion by mistake, and is deleted.
  */
 public final class Demo {
     private static final String NAME = "db";
@@ -54,6 +54,9 @@ public final class Demo {
         upgrade();
         backUpAndRestore();
         withoutOperator();
+        if (hasStorage()) {
+            deleteByMistake();
+        }
         delete();
     }
 
@@ -64,12 +67,23 @@ public final class Demo {
     }
 
     void create() throws Exception {
-        teller.chapter("Create: an EtcdCluster of three");
-        admin.apply(EtcdAdmin.cluster(NAME, 3, versions.get(0)));
+        teller.chapter("Create: an EtcdCluster of three, which requires TLS");
+        if (!hasStorage()) {
+            teller.note("there is no default StorageClass, so the members keep their data in emptyDir volumes");
+        }
+        admin.apply(manifest(versions.get(0)));
         teller.step("three healthy voters", STEP_LIMIT, this::members, () -> healthy(3));
         Voters.of(admin, NAME)
                 .forEach(member ->
                         teller.note(member.name() + "  " + member.id() + "  on " + admin.place(member.name())));
+    }
+
+    private boolean hasStorage() {
+        return new BackupAndRestore(admin, NAME, newest()).hasStorage();
+    }
+
+    private String manifest(String version) {
+        return EtcdAdmin.cluster(NAME, 3, version) + (hasStorage() ? "" : "  storage: {emptyDir: {}}\n");
     }
 
     void killProcess() throws Exception {
@@ -98,8 +112,8 @@ public final class Demo {
 
     void loseData() throws Exception {
         var lost = Voters.of(admin, NAME).get(1);
-        teller.chapter("A member's data is lost: kubectl delete pod " + lost.name());
-        admin.deletePod(lost.name());
+        teller.chapter("A member's data is lost: kubectl delete pvc,pod " + lost.name());
+        admin.loseData(lost.name());
         teller.step(
                 "its ID " + lost.id() + " leaves the member list",
                 STEP_LIMIT,
@@ -111,7 +125,7 @@ public final class Demo {
 
     Writes resize() throws Exception {
         teller.chapter("Resize under load: 3 → 5 → 3, with an application that writes all the time");
-        try (var writer = LoadWriter.paced("resize/", () -> admin.endpoints(NAME))) {
+        try (var writer = LoadWriter.paced("resize/", () -> admin.endpoints(NAME), admin.connect(NAME))) {
             teller.step(
                     "the application writes",
                     STEP_LIMIT,
@@ -133,7 +147,7 @@ public final class Demo {
             return;
         }
         teller.chapter("Upgrade under load: " + versions.get(0) + " → " + newest() + ", by an edit of spec.version");
-        try (var writer = LoadWriter.paced("upgrade/", () -> admin.endpoints(NAME))) {
+        try (var writer = LoadWriter.paced("upgrade/", () -> admin.endpoints(NAME), admin.connect(NAME))) {
             teller.step(
                     "the application writes",
                     STEP_LIMIT,
@@ -176,7 +190,7 @@ public final class Demo {
         int replicas = admin.operatorReplicas();
         admin.scaleOperator(0);
         teller.step("it is gone", STEP_LIMIT, this::operator, () -> admin.operatorPods() == 0);
-        try (var writer = LoadWriter.paced("away/", () -> admin.endpoints(NAME))) {
+        try (var writer = LoadWriter.paced("away/", () -> admin.endpoints(NAME), admin.connect(NAME))) {
             teller.step(
                     "the application writes",
                     STEP_LIMIT,
@@ -206,9 +220,32 @@ public final class Demo {
         }
     }
 
-    void delete() throws Exception {
-        teller.chapter("Delete: kubectl delete etcdcluster " + NAME);
+    void deleteByMistake() throws Exception {
+        teller.chapter("A mistake: kubectl delete etcdcluster " + NAME);
+        var before = Contents.of(admin.endpoints(NAME), Contents.NEWEST, admin.connect(NAME));
         admin.delete(NAME);
+        teller.step(
+                "its pods are gone, and its volumes stay",
+                STEP_LIMIT,
+                this::members,
+                () -> admin.pods(NAME).isEmpty());
+        admin.apply(manifest(newest()));
+        teller.step(
+                "the same manifest takes them back",
+                STEP_LIMIT,
+                this::members,
+                () -> healthy(3) && admin.endpoints(NAME).size() == 3);
+        var after = Contents.of(admin.endpoints(NAME), Contents.NEWEST, admin.connect(NAME));
+        if (!after.entrySet().containsAll(before.entrySet())) {
+            throw new IllegalStateException("the cluster had " + before.size() + " keys, and has " + after.size());
+        }
+        teller.note("it has all " + before.size() + " keys");
+    }
+
+    void delete() throws Exception {
+        teller.chapter("Delete: kubectl delete etcdcluster " + NAME + ", and then its volume claims");
+        admin.delete(NAME);
+        admin.deleteClaims(NAME);
         teller.step(
                 "nothing is left of it",
                 STEP_LIMIT,
@@ -216,10 +253,10 @@ public final class Demo {
                 () -> admin.cluster(NAME).isEmpty() && admin.remainingObjects(NAME) == 0);
     }
 
-    /** Creates another cluster, to look around. It has volumes, so that it can also be hibernated. */
+    /** Creates another cluster, to look around. */
     void leave() throws Exception {
-        teller.chapter("One more cluster, with its data on volumes, to look around");
-        admin.apply(EtcdAdmin.cluster(NAME, 3, newest()) + "  storage: {persistent: {size: 1Gi}}\n");
+        teller.chapter("One more cluster, to look around");
+        admin.apply(manifest(newest()));
         teller.step("three healthy voters", STEP_LIMIT, this::members, () -> healthy(3));
     }
 

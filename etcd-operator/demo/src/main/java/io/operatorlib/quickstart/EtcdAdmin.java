@@ -3,6 +3,7 @@ package io.operatorlib.quickstart;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.etcd.jetcd.Client;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Lease;
 import io.kubernetes.client.openapi.models.V1Namespace;
@@ -10,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1Node;
 import io.kubernetes.client.openapi.models.V1PersistentVolume;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
@@ -29,6 +31,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -93,7 +96,7 @@ public final class EtcdAdmin {
         client.delete(BuiltInKinds.of(V1Namespace.class), new ResourceKey("", namespace), DeleteOptions.DEFAULT);
     }
 
-    /** A manifest of a cluster with its data in emptyDir volumes. */
+    /** The shortest manifest of a cluster, which requires TLS and keeps its data on volumes. */
     public static String cluster(String name, int size, String version) {
         return """
                 apiVersion: etcd.database.coreos.com/v1
@@ -104,6 +107,11 @@ public final class EtcdAdmin {
                   size: %d
                   version: %s
                 """.formatted(name, size, version);
+    }
+
+    /** A manifest of a cluster that has TLS, volumes and compaction only if further lines ask for them. */
+    public static String plainCluster(String name, int size, String version) {
+        return cluster(name, size, version) + "  legacyDefaults: true\n";
     }
 
     public void resize(String name, int size) {
@@ -117,6 +125,14 @@ public final class EtcdAdmin {
 
     public void delete(String name) {
         client.delete(CLUSTERS, key(name), DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
+    }
+
+    /** Deletes the volume claims that a cluster has left, and with them its Secrets. */
+    public void deleteClaims(String cluster) {
+        var claims = new ArrayList<JsonObject>();
+        client.list(ListQuery.all(CLAIMS).in(namespace).labelled("etcd_cluster=" + cluster), claims::add);
+        claims.forEach(
+                claim -> client.delete(CLAIMS, key(Json.text(claim, "metadata", "name")), DeleteOptions.DEFAULT));
     }
 
     /** Deletes a cluster, and kills its pods without a grace period. */
@@ -221,9 +237,19 @@ public final class EtcdAdmin {
     /** Tells whether the member in a pod serves a linearizable read now. */
     public boolean serves(String pod) {
         return client.find(PODS, key(pod))
-                .flatMap(access::clientUrl)
-                .map(MemberAccess::reads)
+                .flatMap(found -> access.clientUrl(found)
+                        .map(url -> MemberAccess.reads(
+                                url, connect(Json.text(found, "metadata", "labels", "etcd_cluster")))))
                 .orElse(false);
+    }
+
+    /** Makes clients for the URLs of a cluster's members. With TLS, they use the Secret for applications. */
+    public Function<String, Client> connect(String cluster) {
+        String name = cluster + "-client";
+        return url -> url.startsWith("https://")
+                ? MemberAccess.client(
+                        url, client.get(BuiltInKinds.of(V1Secret.class), key(name)), name + "." + namespace + ".svc")
+                : MemberAccess.client(url);
     }
 
     /** The client URLs of a cluster's running pods. */

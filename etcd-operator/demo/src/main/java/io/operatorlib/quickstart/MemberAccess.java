@@ -3,13 +3,20 @@ package io.operatorlib.quickstart;
 import com.google.gson.JsonObject;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
 import io.operatorlib.internal.json.Json;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import javax.net.ssl.SSLException;
 
 /** Finds the client URLs at which this program reaches etcd members in their pods. */
 public interface MemberAccess {
@@ -23,16 +30,46 @@ public interface MemberAccess {
 
     /** A client of one member. It does not use jetcd's own way to name endpoints, which has no IPv6 addresses. */
     static Client client(String clientUrl) {
+        return builder(clientUrl).build();
+    }
+
+    /**
+     * The same with TLS.
+     *
+     * @param secret with {@code ca.crt}, {@code tls.crt} and {@code tls.key}
+     * @param host a name in the member's certificate
+     */
+    static Client client(String clientUrl, JsonObject secret, String host) {
+        try {
+            return builder(clientUrl)
+                    .authority(host)
+                    .sslContext(tls -> tls.trustManager(file(secret, "ca.crt"))
+                            .keyManager(file(secret, "tls.crt"), file(secret, "tls.key")))
+                    .build();
+        } catch (SSLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static InputStream file(JsonObject secret, String name) {
+        return new ByteArrayInputStream(Base64.getDecoder().decode(Json.text(secret, "data", name)));
+    }
+
+    private static ClientBuilder builder(String clientUrl) {
         String address = URI.create(clientUrl).getAuthority();
         return Client.builder()
                 .target("dns:///" + address.replace("[", "%5B").replace("]", "%5D")) // a path has no brackets
-                .waitForReady(false)
-                .build();
+                .waitForReady(false);
     }
 
     /** Tells whether a member serves a linearizable read now. */
     static boolean reads(String clientUrl) {
-        try (var client = client(clientUrl)) {
+        return reads(clientUrl, MemberAccess::client);
+    }
+
+    /** @param connection makes the client for a URL */
+    static boolean reads(String clientUrl, Function<String, Client> connection) {
+        try (var client = connection.apply(clientUrl)) {
             client.getKVClient()
                     .get(ByteSequence.from("health", StandardCharsets.UTF_8))
                     .get(400, TimeUnit.MILLISECONDS);
@@ -46,7 +83,7 @@ public interface MemberAccess {
     }
 
     /** As the operator has set it for etcdctl in the pod. */
-    private static String scheme(JsonObject pod) {
+    static String scheme(JsonObject pod) {
         boolean encrypted = Json.objects(pod, "spec", "containers").stream()
                 .flatMap(container -> Json.objects(container, "env").stream())
                 .anyMatch(variable -> Json.text(variable, "value").startsWith("https://"));

@@ -52,7 +52,7 @@ public final class PortForwards implements MemberAccess, AutoCloseable {
                 forwards.put(name, forward);
             }
             var address = FORWARDING.matcher(Subprocess.readLog(forward.log()));
-            return address.find() ? Optional.of("http://" + address.group(1)) : Optional.empty();
+            return address.find() ? Optional.of(MemberAccess.scheme(pod) + address.group(1)) : Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -41,7 +41,7 @@ class BackupE2E {
     @Test
     void aNewClusterHasEveryKeyOfASnapshotThatWasTakenDuringWrites() throws Exception {
         var admin = shared.namespace("backup");
-        admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd()));
+        admin.apply(EtcdAdmin.plainCluster("db", 3, shared.newestEtcd()));
         Await.until("three healthy voters", () -> admin.healthy("db", 3), () -> admin.members("db"));
         var backup = new BackupAndRestore(admin, "db", shared.newestEtcd());
         try (var writer = LoadWriter.paced("before/", () -> admin.endpoints("db"))) {
@@ -64,7 +64,7 @@ class BackupE2E {
         Path program = Programs.s3Server();
         var admin = shared.namespace("backup-coreos");
         try (var store = ObjectStore.start(program, folder, "backups")) {
-            admin.apply(EtcdAdmin.cluster("example", 1, shared.newestEtcd()) + "---\n" + store.secret("aws"));
+            admin.apply(EtcdAdmin.plainCluster("example", 1, shared.newestEtcd()) + "---\n" + store.secret("aws"));
             Await.until("the cluster serves", () -> admin.healthy("example", 1));
             var manifest = BuildOutput.file("etcd-operator/src/test/resources/coreos/backup-periodic.yaml");
             admin.apply(Files.readString(manifest).replace("namespace: default", "namespace: backup-coreos"));
@@ -96,7 +96,7 @@ class BackupE2E {
     @Slow
     void aClusterWithAuthenticationGrowsAndIsBackedUpWithTheUserOfASecret() throws Exception {
         var admin = shared.namespace("backup-user");
-        admin.apply(EtcdAdmin.cluster("db", 1, shared.newestEtcd()));
+        admin.apply(EtcdAdmin.plainCluster("db", 1, shared.newestEtcd()));
         Await.until("the cluster serves", () -> admin.healthy("db", 1), () -> admin.members("db"));
         requirePassword(admin.endpoints("db").get(0));
         admin.apply("""

@@ -54,7 +54,8 @@ class DiagnosticsPageE2E {
     void eachCommandShowsWhatThePageSays(@TempDir Path folder) throws IOException {
         Programs.onPath("curl");
         var kubectl = new Kubectl(Programs.kubectl(), shared.kubeconfig(), folder);
-        shared.namespace("diagnostics").apply(EtcdAdmin.cluster("hello", 1, shared.etcdVersion()) + "  paused: true\n");
+        shared.namespace("diagnostics")
+                .apply(EtcdAdmin.plainCluster("hello", 1, shared.etcdVersion()) + "  paused: true\n");
         var commands = COMMAND.matcher(Files.readString(BuildOutput.file("docs/operations/troubleshooting.md"))
                 .replace("site-operator", "etcd-operator")
                 .replace("site hello", "-n diagnostics etcdcluster hello")

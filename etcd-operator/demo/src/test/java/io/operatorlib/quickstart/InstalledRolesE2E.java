@@ -115,7 +115,7 @@ class InstalledRolesE2E {
     /** Shrinks and deletes two clusters on volumes, one of which retains them. */
     private void onVolumes(EtcdAdmin admin) throws Exception {
         for (String retention : new String[] {"Delete", "Retain"}) {
-            admin.apply(EtcdAdmin.cluster(name(retention), 2, programs.etcdVersion())
+            admin.apply(EtcdAdmin.plainCluster(name(retention), 2, programs.etcdVersion())
                     + "  storage: {persistent: {size: 1Gi, retention: " + retention + "}}\n");
         }
         for (String retention : new String[] {"Delete", "Retain"}) {
@@ -138,13 +138,13 @@ class InstalledRolesE2E {
 
     /** A cluster that cannot start, until its spec is corrected. */
     private void repeatBootstrap(EtcdAdmin admin) throws Exception {
-        admin.apply(EtcdAdmin.cluster("corrected", 1, NO_SUCH_VERSION));
+        admin.apply(EtcdAdmin.plainCluster("corrected", 1, NO_SUCH_VERSION));
         teller.step(
                 "its pod waits for an image that does not exist",
                 STEP_LIMIT,
                 () -> "",
                 () -> admin.cluster("corrected").orElseThrow().toString().contains("is not known to this cluster"));
-        admin.apply(EtcdAdmin.cluster("corrected", 1, programs.etcdVersion()));
+        admin.apply(EtcdAdmin.plainCluster("corrected", 1, programs.etcdVersion()));
         teller.step("it has started", STEP_LIMIT, () -> "", () -> admin.healthy("corrected", 1));
     }
 }

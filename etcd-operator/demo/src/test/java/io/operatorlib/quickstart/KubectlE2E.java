@@ -32,7 +32,7 @@ class KubectlE2E {
             var admin = new EtcdAdmin(api, "default", forwards);
             admin.apply(manifest);
             Await.until("the operator is ready", admin::operatorReady);
-            admin.apply(EtcdAdmin.cluster("db", 1, programs.etcdVersion()));
+            admin.apply(EtcdAdmin.plainCluster("db", 1, programs.etcdVersion()));
             Await.until("the member is healthy", () -> admin.healthy("db", 1));
             var member = Voters.of(admin, "db").get(0);
             Await.until("it serves through a port-forward", () -> admin.serves(member.name()));

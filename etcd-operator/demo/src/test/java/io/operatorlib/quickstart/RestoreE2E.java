@@ -62,7 +62,7 @@ class RestoreE2E {
         var recovery = new ResourceKey("recovery-" + seed, "recovery");
         var admin = shared.namespace(recovery.namespace());
         boolean restarted = seed % 2 == 0;
-        admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd())
+        admin.apply(EtcdAdmin.plainCluster("db", 3, shared.newestEtcd())
                 + (restarted ? "  storage: {persistent: {size: 1Gi}}\n" : ""));
         Await.until("it serves", () -> admin.healthy("db", 3), () -> admin.members("db"));
         var settled = new WriteLog(() -> admin.endpoints("db"));

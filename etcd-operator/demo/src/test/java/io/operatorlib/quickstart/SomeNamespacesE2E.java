@@ -38,8 +38,8 @@ class SomeNamespacesE2E {
             Await.until("the operator is ready", others::operatorReady);
 
             var shop = new EtcdAdmin(api, "shop");
-            others.apply(EtcdAdmin.cluster("db", 1, version));
-            shop.apply(EtcdAdmin.cluster("db", 1, version) + "  tls: {clients: Optional}\n");
+            others.apply(EtcdAdmin.plainCluster("db", 1, version));
+            shop.apply(EtcdAdmin.plainCluster("db", 1, version) + "  tls: {clients: Optional}\n");
             Await.until("the cluster serves", () -> shop.healthy("db", 1), () -> shop.cluster("db"));
             var backup = new BackupAndRestore(shop, "db", version);
             backup.backUp();

@@ -135,7 +135,7 @@ class StorageE2E {
         }
 
         void create() {
-            admin.apply(EtcdAdmin.cluster("db", 3, shared.etcdVersion())
+            admin.apply(EtcdAdmin.plainCluster("db", 3, shared.etcdVersion())
                     + "  storage: {persistent: {size: 1Gi, retention: " + retention + "}}\n");
             awaitHealthy(3);
             writeLog.write("in the beginning");

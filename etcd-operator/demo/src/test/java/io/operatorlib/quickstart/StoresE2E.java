@@ -68,7 +68,7 @@ class StoresE2E {
         var server = ca.issue("store", List.of(StoreEmulator.HOST), before, Duration.ofDays(1));
         var tls = new StoreEmulator.Tls(server.chain(), server.plainKey(), Certificate.trustManagers(ca.chain())[0]);
         var admin = shared.namespace("stores");
-        admin.apply(EtcdAdmin.cluster("example", 1, shared.newestEtcd()));
+        admin.apply(EtcdAdmin.plainCluster("example", 1, shared.newestEtcd()));
         var tokens = tokenServer();
         try (var azure = StoreEmulator.azure(folder, tls);
                 var google = StoreEmulator.google(folder, tls)) {
@@ -90,7 +90,7 @@ class StoresE2E {
             assertThat(Json.text(verified(admin, "example"), "key")).startsWith("example.backup/stores/example/");
             long revision = Json.number(0, verified(admin, "google"), "revision");
 
-            admin.apply(EtcdAdmin.cluster("restored", 1, shared.newestEtcd())
+            admin.apply(EtcdAdmin.plainCluster("restored", 1, shared.newestEtcd())
                     + "  restoreFrom: {cluster: example, to: {latest: true}, store: " + store + "}\n");
             var restore = new BackupAndRestore(admin, "example", shared.newestEtcd());
             Await.until("the new cluster serves", () -> restore.isRestored(1), restore::restoring);

@@ -75,7 +75,7 @@ public class TakeBackE2E {
         public Database(EtcdAdmin admin, String version) {
             this.admin = admin;
             this.namespace = admin.key("db").namespace();
-            this.manifest = EtcdAdmin.cluster("db", 3, version) + "  storage: {persistent: {size: 1Gi}}\n";
+            this.manifest = EtcdAdmin.plainCluster("db", 3, version) + "  storage: {persistent: {size: 1Gi}}\n";
             this.writeLog = new WriteLog(() -> admin.endpoints("db"));
             admin.apply(manifest);
             awaitReady();

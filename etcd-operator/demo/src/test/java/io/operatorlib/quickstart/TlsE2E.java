@@ -67,7 +67,7 @@ class TlsE2E {
 
     @Test
     void aClusterInPlainTextChangesToTlsAndBackUnderWrites() throws InterruptedException {
-        admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd()) + "  storage: {persistent: {size: 1Gi}}\n");
+        admin.apply(EtcdAdmin.plainCluster("db", 3, shared.newestEtcd()) + "  storage: {persistent: {size: 1Gi}}\n");
         Await.until("it serves", () -> admin.healthy("db", 3), () -> admin.members("db"));
         var members = Voters.of(admin, "db");
         var writer = LoadWriter.paced("load/", () -> admin.endpoints("db"), this::client);
@@ -94,7 +94,7 @@ class TlsE2E {
     @Test
     @Slow
     void aClusterWhoseAuthorityWasDeletedGetsAnotherOne() throws InterruptedException {
-        admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd())
+        admin.apply(EtcdAdmin.plainCluster("db", 3, shared.newestEtcd())
                 + "  storage: {persistent: {size: 1Gi}}\n  tls: {clients: Required}\n");
         Await.until("it serves", () -> admin.healthy("db", 3), () -> admin.members("db"));
         var members = Voters.of(admin, "db");
@@ -122,7 +122,7 @@ class TlsE2E {
     @Test
     @Slow
     void aClusterChangesFromIssuedCertificatesToNamedSecretsToAnotherCaAndToPlainText() throws InterruptedException {
-        admin.apply(EtcdAdmin.cluster("db", 3, shared.newestEtcd())
+        admin.apply(EtcdAdmin.plainCluster("db", 3, shared.newestEtcd())
                 + "  storage: {persistent: {size: 1Gi}}\n  tls: {clients: Required}\n");
         Await.until("it serves", () -> admin.healthy("db", 3) && isAtRest(), () -> admin.cluster("db"));
         var members = Voters.of(admin, "db");
@@ -130,7 +130,7 @@ class TlsE2E {
         admin.edit("db", "{\"tls\":{\"updates\":\"Validated\",\"secrets\":{\"server\":\"ours\",\"client\":\"ours\"}}}");
         awaitWithoutPlainText(first);
         awaitWithoutPlainText(supply("second"));
-        admin.edit("db", "{\"tls\":null}");
+        admin.edit("db", "{\"tls\":{\"clients\":\"Disabled\"}}");
         Await.until(
                 "the members are in plain text",
                 () -> encrypted().isEmpty() && isAtRest() && admin.healthy("db", 3),
@@ -150,7 +150,7 @@ class TlsE2E {
                 .successful();
         String key = Files.readString(folder.resolve("tls.key"));
         assertThat(key).startsWith("-----BEGIN RSA PRIVATE KEY");
-        admin.apply(EtcdAdmin.cluster("db", 2, shared.newestEtcd())
+        admin.apply(EtcdAdmin.plainCluster("db", 2, shared.newestEtcd())
                 + """
                   tls: {clients: Required, secrets: {server: issued, client: issued}}
                   userSecret: root
@@ -185,7 +185,7 @@ class TlsE2E {
     void theLongestNamesWorkWithUsersAnotherDomainAndNoClientCertificatesInBackupsAndRestores() {
         var wide = shared.namespace("0" + "s".repeat(62));
         String name = "n".repeat(52);
-        wide.apply(EtcdAdmin.cluster(name, 1, shared.newestEtcd()) + """
+        wide.apply(EtcdAdmin.plainCluster(name, 1, shared.newestEtcd()) + """
                   storage: {persistent: {size: 1Gi}}
                   tls: {clients: Required, requireClientCertificate: false, clusterDomain: corp.example, extraNames: [a.example]}
                   clientService: {type: NodePort, labels: {team: storage}}

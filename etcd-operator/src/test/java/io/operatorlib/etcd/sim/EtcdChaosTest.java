@@ -36,6 +36,13 @@ class EtcdChaosTest {
     }
 
     @Test
+    void aClusterWithTheDefaultsStaysProtectedUnderFaults() {
+        var chaos = seeds(6).faults(5).edits(4).over(Duration.ofMinutes(2));
+        System.out.println(
+                chaos.play(EtcdScenarios.withDefaults(role).quietFor(QUIET)).line());
+    }
+
+    @Test
     void aClusterThatIsRepeatedlyRecreatedRecoversFromAllFaults() {
         var chaos = seeds(6).faults(8).edits(4).over(Duration.ofMinutes(22));
         play(chaos, EtcdScenarios.madeAgain(role));

@@ -67,6 +67,31 @@ final class EtcdScenarios {
                 .fault(eviction());
     }
 
+    /** The shortest manifest, whose protections are stated and omitted in turn. No member may ever lack one. */
+    static ChaosScenario<TestCluster> withDefaults(InstallManifestRbac role) {
+        var scenario = ChaosScenario.ofFixture(
+                        "etcd-defaults",
+                        sim -> new TestCluster(sim, role)
+                                .withSafeDefaults()
+                                .withBudgets()
+                                .withStorage(),
+                        TestCluster::kubernetes)
+                .setup((sim, cluster, choice) -> cluster.create(3))
+                .edit("stated", cluster -> {
+                    cluster.editSpec("tls", "{\"clients\":\"Required\"}");
+                    cluster.editSpec("storage", "{\"persistent\":{\"size\":\"8Gi\"}}");
+                })
+                .edit("omitted", cluster -> {
+                    cluster.editSpec("tls", "null");
+                    cluster.editSpec("storage", "null");
+                })
+                .eventually(DESIRED, TestCluster::isComplete);
+        return EtcdFaults.ofProcesses(sizes(scenario, 1, 3))
+                .fault(EtcdFaults.aPod())
+                .fault(EtcdFaults.aVolume())
+                .fault(EtcdFaults.hibernation());
+    }
+
     /** A cluster that is deleted and created again with the same name, with mistakes in its spec. */
     static ChaosScenario<TestCluster> madeAgain(InstallManifestRbac role) {
         var scenario = ChaosScenario.ofFixture(
@@ -230,7 +255,7 @@ final class EtcdScenarios {
     private static ChaosScenario<TestCluster> specs(ChaosScenario<TestCluster> scenario) {
         return versionsAndOptions(scenario)
                 .destructiveEdit("TLS", cluster -> cluster.editSpec("tls", "{\"clients\":\"Required\"}"))
-                .destructiveEdit("plain text", cluster -> cluster.editSpec("tls", "null"))
+                .destructiveEdit("plain text", cluster -> cluster.editSpec("tls", "{\"clients\":\"Disabled\"}"))
                 .destructiveEdit("a label", cluster -> cluster.editSpec("pod", "{\"labels\":{\"team\":\"storage\"}}"));
     }
 

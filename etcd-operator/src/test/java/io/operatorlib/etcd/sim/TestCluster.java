@@ -9,6 +9,8 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.etcd.AllVersions;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdOperator;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.model.EtcdModel;
 import io.operatorlib.etcd.model.ModelContainerRuntime;
@@ -74,6 +76,7 @@ public final class TestCluster {
     private final MemberFaults faults;
     private final Map<String, String> specEdits = new TreeMap<>();
     private boolean persistent;
+    private boolean safeDefaults;
     private boolean wanted;
     private boolean refusesExpansion;
     private boolean refusesPods;
@@ -197,6 +200,20 @@ public final class TestCluster {
         return this;
     }
 
+    /** Lets omitted fields have their defaults: required TLS, volumes that outlive the cluster, and compaction. Each pod must have them. */
+    public TestCluster withSafeDefaults() {
+        safeDefaults = true;
+        persistent = true;
+        sim.always(
+                "each member requires TLS, has a volume and compacts",
+                () -> assertThat(kubernetes.list(PODS))
+                        .map(pod ->
+                                MemberTemplate.parse(Json.text(pod, "metadata", "annotations", Annotations.TEMPLATE)))
+                        .allMatch(member ->
+                                member.encryptsClients() && member.persistent() != null && member.compacts()));
+        return this;
+    }
+
     /** Adds the controllers of Jobs and CronJobs. */
     public TestCluster withJobs() {
         kubernetes.program("jobs", ports -> {
@@ -232,7 +249,10 @@ public final class TestCluster {
 
     // ---- actions ----
 
-    /** Creates the resource, with all edits of its spec so far. */
+    /**
+     * Creates the resource, with all edits of its spec so far. Unless {@link #withSafeDefaults} was called, it has only the TLS and the
+     * volumes that a scenario asks for, because both make a simulation slower.
+     */
     void create(int size, String storage) {
         this.size = size;
         wanted = true;
@@ -240,7 +260,7 @@ public final class TestCluster {
                 CONVERGED,
                 "etcd clusters are served",
                 () -> kubernetes.get(CLUSTERS).isPresent());
-        var also = new StringBuilder(storage);
+        var also = new StringBuilder(safeDefaults ? storage : storage + ", \"legacyDefaults\": true");
         specEdits.forEach((field, editSpec) ->
                 also.append(", \"").append(field).append("\": ").append(editSpec));
         kubernetes.create(CLUSTERS, """
@@ -256,11 +276,14 @@ public final class TestCluster {
         }
     }
 
-    /** Declares volumes; a null class is the default one. */
+    /** Declares volumes that are deleted with the cluster; a null class is the default one. */
     public void volumes(String size, @Nullable String storageClass) {
         persistent = true;
         String name = storageClass == null ? "null" : "\"" + storageClass + "\"";
-        editSpec("storage", "{\"persistent\":{\"size\":\"" + size + "\",\"storageClassName\":" + name + "}}");
+        editSpec(
+                "storage",
+                "{\"emptyDir\":null,\"persistent\":{\"size\":\"" + size + "\",\"storageClassName\":" + name
+                        + ",\"retention\":\"Delete\"}}");
     }
 
     /** Expects that the API server refuses to expand claims, with the same code as for a missing permission. */
@@ -281,7 +304,7 @@ public final class TestCluster {
     /** Declares that members keep their data in their pods. */
     public void noVolumes() {
         persistent = false;
-        editSpec("storage", "null");
+        editSpec("storage", "{\"emptyDir\":{},\"persistent\":null}");
     }
 
     /** Declares a version of etcd: that of the next cluster, and that to which the current one is upgraded. */
@@ -312,7 +335,7 @@ public final class TestCluster {
 
     public void createOnVolumes(int size) {
         persistent = true;
-        create(size, ", \"storage\": {\"persistent\": {\"size\": \"1Gi\"}}");
+        create(size, ", \"storage\": {\"persistent\": {\"size\": \"1Gi\", \"retention\": \"Delete\"}}");
     }
 
     /** Creates a cluster that retains the volumes of former members. */

@@ -149,7 +149,7 @@ final class ChaosCluster implements AutoCloseable {
     EtcdAdmin begin(String name, int size, String version, boolean persistent, MemberAccess reach) {
         var admin = new EtcdAdmin(api, name);
         admin.open();
-        admin.apply(EtcdAdmin.cluster(name, size, version)
+        admin.apply(EtcdAdmin.plainCluster(name, size, version)
                 + (persistent ? "  storage: {persistent: {size: " + (DISK_BYTES >> 20) + "Mi}}\n" : ""));
         return new EtcdAdmin(observer, name, reach);
     }

@@ -107,7 +107,7 @@ class MonitoringE2E {
             admin.apply(BuildOutput.manifest(2));
             Await.until("both replicas are ready", () -> admin.operatorNodes().size() == 2);
             for (int i = 0; i < PLAIN.size(); i++) {
-                admin.apply(EtcdAdmin.cluster(PLAIN.get(i), 2, versions.get(i)));
+                admin.apply(EtcdAdmin.plainCluster(PLAIN.get(i), 2, versions.get(i)));
             }
             admin.apply(OTHERS.formatted(versions.get(2)));
             admin.apply(CONTINUOUS.formatted(new String(

@@ -28,7 +28,7 @@ class PluginNightly {
                     List.of(cluster.kubectl().resolveSibling("")), cluster.kubeconfig(), "plugin", folder);
             String version = OnCluster.version(BuildOutput.file("etcd-operator"));
             admin.apply(PluginUser.securedCluster(version));
-            admin.apply(EtcdAdmin.cluster("open", 1, version) + "  tls: {clients: Required}\n");
+            admin.apply(EtcdAdmin.plainCluster("open", 1, version) + "  tls: {clients: Required}\n");
             user.awaitHealth(admin, "db", 3);
             user.awaitHealth(admin, "open", 1);
 

@@ -28,7 +28,7 @@ record RealBackupScenario(EtcdAdmin admin, String version, Teller teller) {
         Path program = Programs.s3Server();
         teller.chapter("Backups go on without the operator");
         try (var store = ObjectStore.start(program, Files.createDirectory(folder), address, "backups")) {
-            admin.apply(EtcdAdmin.cluster("db", 1, version) + "---\n" + store.secret("s3"));
+            admin.apply(EtcdAdmin.plainCluster("db", 1, version) + "---\n" + store.secret("s3"));
             teller.step("the cluster serves", STEP_LIMIT, () -> "", () -> admin.healthy("db", 1));
             try (var writer = LoadWriter.start("before/", () -> admin.endpoints("db"))) {
                 teller.step("an application writes", STEP_LIMIT, () -> "", () -> writer.acknowledged() > WRITES);
@@ -64,7 +64,7 @@ record RealBackupScenario(EtcdAdmin admin, String version, Teller teller) {
         String node = admin.node(admin.members("db").get(0).name());
         String other = node.equals("node1") ? "node2" : "node1";
         teller.chapter("A snapshot from " + node + " is restored on " + other);
-        admin.apply(EtcdAdmin.cluster("restored", 1, version) + """
+        admin.apply(EtcdAdmin.plainCluster("restored", 1, version) + """
                   restoreFrom: {store: {type: S3, path: backups/etcd, secret: s3}, cluster: db, to: {latest: true}}
                   scheduling: {nodeSelector: {kubernetes.io/hostname: %s}}
                 """.formatted(other));

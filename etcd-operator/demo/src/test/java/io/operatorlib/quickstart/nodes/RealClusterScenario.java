@@ -143,7 +143,7 @@ record RealClusterScenario(RealCluster cluster, Path operator, String version, T
                     STEP_LIMIT,
                     () -> "",
                     () -> !List.of("", node).contains(admin.operatorNode()));
-            admin.apply(EtcdAdmin.cluster("new", 1, version));
+            admin.apply(EtcdAdmin.plainCluster("new", 1, version));
             teller.step(
                     "it makes another cluster",
                     STEP_LIMIT,
@@ -252,7 +252,7 @@ record RealClusterScenario(RealCluster cluster, Path operator, String version, T
     }
 
     private void create(EtcdAdmin admin, int nodeGoneAfterSeconds) throws Exception {
-        admin.apply(EtcdAdmin.cluster("db", 3, version) + """
+        admin.apply(EtcdAdmin.plainCluster("db", 3, version) + """
                   storage: {persistent: {size: 1Gi}}
                   scheduling: {nodeGoneAfterSeconds: %d}
                 """.formatted(nodeGoneAfterSeconds));

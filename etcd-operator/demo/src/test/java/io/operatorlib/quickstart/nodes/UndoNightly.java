@@ -36,7 +36,7 @@ class UndoNightly {
             throws Exception {
         try (var cluster = RealCluster.withOperator(folder)) {
             var admin = cluster.namespace("undo");
-            admin.apply(EtcdAdmin.cluster("db", 3, OnCluster.version(BuildOutput.file("etcd-operator")))
+            admin.apply(EtcdAdmin.plainCluster("db", 3, OnCluster.version(BuildOutput.file("etcd-operator")))
                     + "  storage: {persistent: {size: 1Gi}}\n");
             Await.until("the cluster serves", () -> admin.healthy("db", 3));
             String leader = Json.text(admin.cluster("db").orElseThrow(), "status", "leader");

@@ -75,7 +75,7 @@ class PlatformE2E {
             admin.apply(BuildOutput.manifest(1));
             Await.until("the operator is ready", admin::operatorReady, () -> platform.refusals);
 
-            admin.apply(EtcdAdmin.cluster(NAME, 3, programs.etcds().firstKey()) + SETTINGS);
+            admin.apply(EtcdAdmin.plainCluster(NAME, 3, programs.etcds().firstKey()) + SETTINGS);
             assertThat(await(admin, "EtcdCluster", NAME, "ObjectRefused")).contains("runAsUser is outside the range");
             admin.edit(NAME, "{pod: {ids: Platform}}");
             awaitVersion(admin, programs.etcds().firstKey());

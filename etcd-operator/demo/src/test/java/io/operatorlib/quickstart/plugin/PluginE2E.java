@@ -90,7 +90,7 @@ class PluginE2E {
     void requestsEndOnlyWhenTheyAreCarriedOutAndMistakesAreExplained(@TempDir Path home) {
         var admin = shared.namespace("plugin-requests");
         var user = user("plugin-requests", home);
-        admin.apply(EtcdAdmin.cluster("db", 1, shared.newestEtcd()) + "  storage: {persistent: {size: 1Gi}}\n");
+        admin.apply(EtcdAdmin.plainCluster("db", 1, shared.newestEtcd()) + "  storage: {persistent: {size: 1Gi}}\n");
         user.awaitHealth(admin, "db", 1);
         var pod = admin.pods("db").get(0);
 

@@ -75,7 +75,7 @@ record ClusterCopy(
                         : "");
     }
 
-    /** The encryption of the cluster; empty if it is in plain text. */
+    /** The encryption that the spec states, which may be {@code Disabled}; empty if it is omitted. */
     Optional<TlsSpec> tls() {
         var gson = new Gson();
         return Optional.ofNullable(gson.fromJson(spec().get("tls"), TlsSpec.class))

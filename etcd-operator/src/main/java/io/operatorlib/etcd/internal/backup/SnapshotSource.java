@@ -58,7 +58,11 @@ public record SnapshotSource(
         }
         // a Job cannot be changed, so it gets what members accept now and what they will accept after a rollout
         var members = seen.watched(MemberEncryption.class);
-        var declared = resource.flatMap(ClusterCopy::tls);
+        var declared = resource.flatMap(ClusterCopy::tls)
+                .or(() -> members.stream()
+                        .flatMap(member -> member.required().stream())
+                        .findFirst())
+                .filter(tls -> tls.clients() != TlsSpec.Clients.DISABLED);
         var former = members.stream()
                 .flatMap(member -> member.required().stream())
                 .filter(used -> declared.filter(used::hasMembersOf).isEmpty())

@@ -43,7 +43,7 @@ public record ManifestImport(String manifests, List<String> notes) {
         var metadata = JsonTree.object(object, "metadata");
         String what = kind + " " + metadata.get("name");
         if (isCluster(object)) {
-            var spec = spec(object);
+            var spec = stateDefaults(spec(object));
             manifests.add(KubeYaml.write(today("EtcdCluster", metadata, spec)));
             notes(spec).forEach(note -> notes.add(what + note));
         } else if (kind.equals("EtcdRestore")
@@ -79,6 +79,23 @@ public record ManifestImport(String manifests, List<String> notes) {
         var read = new LinkedHashMap<>(cluster);
         read.put("spec", spec);
         return withPodSettings(JsonTree.object(ClusterConversion.toHub(read), "spec"));
+    }
+
+    /** Writes down what the CoreOS operator does by default, so that a reader of the manifest sees it. */
+    private static Map<String, Object> stateDefaults(Map<String, Object> spec) {
+        spec.remove(ClusterConversion.LEGACY_DEFAULTS);
+        if (JsonTree.at(spec, "legacy", "TLS") == null) {
+            JsonTree.put(spec, "Disabled", "tls", "clients");
+        }
+        if (JsonTree.at(spec, "storage") == null
+                && JsonTree.at(spec, "legacy", "pod", "persistentVolumeClaimSpec") == null) {
+            spec.put("storage", Map.of("emptyDir", Map.of()));
+        }
+        if (JsonTree.at(spec, "options", "autoCompactionRetention") == null) {
+            JsonTree.put(spec, "periodic", "options", "autoCompactionMode");
+            JsonTree.put(spec, "0", "options", "autoCompactionRetention");
+        }
+        return spec;
     }
 
     /** Moves labels and annotations of pods to their fields. The conversion leaves them where old objects have them stored. */

@@ -7,6 +7,7 @@ import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.client.Alarms;
+import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -39,7 +40,7 @@ public record Databases(List<Etcd.Database> members) {
             boolean unreachable =
                     seen.externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown
                             && !unknown.pending();
-            if (record.isEmpty() || unreachable || ClusterTls.isPending(seen)) {
+            if (record.isEmpty() || unreachable || ClusterTls.isPending(EffectiveSpec.apply(seen))) {
                 return NONE;
             }
             var inventory = MemberInventory.of(seen);

@@ -24,6 +24,8 @@ import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.backup.KeyReport;
 import io.operatorlib.etcd.internal.backup.SnapshotRequest;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
+import io.operatorlib.etcd.internal.cluster.earlier.RollbackGuard;
+import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
 import io.operatorlib.etcd.internal.cluster.membership.MemberSecrets;
 import io.operatorlib.etcd.internal.cluster.membership.MembershipActionHandler;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
@@ -147,20 +149,21 @@ public final class Controllers {
     }
 
     /**
-     * Plans an EtcdCluster.
+     * Plans an EtcdCluster, with the {@link EffectiveSpec}.
      *
      * <ol>
      *   <li>A request for a snapshot or a restore that has lost its label gets it back, and nothing else happens.
      *   <li>Otherwise, if the platform has just refused the pods' user ID, that is noted on the resource, and nothing else happens.
      *   <li>Otherwise {@link ClusterReconciler} plans the members. This is the usual case: the creation, a resize, a repair, an upgrade.
-     *   <li>Each of these plans also gets what protects the cluster's data from a deletion.
+     *   <li>Each of these plans also gets what protects the cluster's data from a deletion, and from a rollback of the operator.
      * </ol>
      */
     private static Plan<ClusterStatus> planCluster(
-            Observed<ClusterSpec, ClusterStatus> seen,
+            Observed<ClusterSpec, ClusterStatus> stated,
             OperatorImage image,
             boolean readsNodes,
             boolean observesUploaders) {
+        var seen = EffectiveSpec.apply(stated);
         var plan = RequestLabels.repairUpgradeSnapshot(seen)
                 .or(() -> RequestLabels.repairBegunRestore(seen))
                 .or(() -> PlatformIds.detect(seen))
@@ -169,7 +172,7 @@ public final class Controllers {
                         image.in(seen),
                         readsNodes ? seen.watched(NodeView.class) : List.of(),
                         observesUploaders));
-        return DeletionProtection.addNoteAndConditions(seen, plan);
+        return DeletionProtection.addNoteAndConditions(seen, RollbackGuard.addTo(plan, stated.spec(), seen));
     }
 
     public static Controller<BackupSpec, BackupStatus> backups(OperatorImage image, Uploaders uploaders) {

@@ -29,7 +29,7 @@ public final class CustomResources {
 
     /** The CRD of clusters with the stored version only. */
     public static final Crd CLUSTERS_TODAY = Crd.hub(ClusterSpec.KIND)
-            .revision(6)
+            .revision(7)
             .description("A cluster of etcd.")
             .shortNames("etcd")
             .printerColumn("Size", ".spec.size", "integer")

@@ -9,6 +9,7 @@ import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.MemberState;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
@@ -50,7 +51,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
         if (map.isEmpty()) {
             throw new EtcdException(EtcdException.Reason.NO_QUORUM, "the cluster has not started");
         }
-        if (ClusterTls.isPending(seen)) {
+        if (ClusterTls.isPending(EffectiveSpec.apply(seen))) {
             throw new EtcdException(
                     EtcdException.Reason.NO_ANSWER, ClusterTls.NOT_READ, new ClusterTls.NotReadException());
         }
@@ -67,7 +68,7 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
         if (seen.deleting()) {
             return STEADY;
         }
-        var view = ClusterReconciler.view(seen, Optional.empty(), List.of());
+        var view = ClusterReconciler.view(EffectiveSpec.apply(seen), Optional.empty(), List.of());
         if (!view.hasStarted() || view.inventory().pods().isEmpty()) {
             return STEADY; // the library repeats a failed poll when a pod or the record changes
         }

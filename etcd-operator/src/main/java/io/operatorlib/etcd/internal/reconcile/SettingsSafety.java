@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.reconcile;
 import io.operatorlib.Condition;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
+import io.operatorlib.etcd.internal.cluster.earlier.RefusedEdits;
 import io.operatorlib.etcd.internal.cluster.pods.JoinFlags;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResources;
@@ -23,11 +24,12 @@ import java.util.stream.Stream;
 /**
  * The condition {@code SettingsSafe}: the risks of the settings with which the members run.
  *
- * <p>The defaults, which suit a test, are named in the message and leave the condition true: programs wait for it, and a client
- * such as kube-apiserver compacts the history itself.
+ * <p>A cluster without TLS, volumes or compaction is a risk only if its spec does not say so: for example, a client such as
+ * kube-apiserver compacts the history itself.
  */
 final class SettingsSafety {
     private static final String TYPE = "SettingsSafe";
+    private static final String NOT_STATED = "WeaknessNotStated";
 
     private final ClusterView view;
     private final List<MemberTemplate> templates;
@@ -49,6 +51,11 @@ final class SettingsSafety {
                                 .orElse(0L)));
     }
 
+    /** A cluster that has always run without a protection has no news, so only the condition says that. */
+    static boolean needsEvent(Condition safety) {
+        return safety.status() == Condition.Status.FALSE && !safety.reason().equals(NOT_STATED);
+    }
+
     private Condition summarize(long databaseBytes) {
         var risks = Stream.of(
                         checkVersionAndOptions(),
@@ -57,10 +64,11 @@ final class SettingsSafety {
                         checkAccess(),
                         checkPods(),
                         checkQuota(),
-                        checkRequestSize())
+                        checkRequestSize(),
+                        checkUnstated())
                 .flatMap(Optional::stream)
                 .toList();
-        String message = Stream.concat(risks.stream().map(Condition::message), describeDefaults().stream())
+        String message = Stream.concat(risks.stream().map(Condition::message), listNotes().stream())
                 .collect(Collectors.joining("; "));
         return risks.isEmpty()
                 ? Condition.of(
@@ -172,18 +180,34 @@ final class SettingsSafety {
                                 + " of memory, which is their limit unless you set their pod.resources"));
     }
 
-    private List<String> describeDefaults() {
+    /** The effective spec omits only what the members lack. */
+    private Optional<Condition> checkUnstated() {
+        var spec = view.spec();
+        var weaknesses = new ArrayList<String>();
+        if (!spec.statesTls()) {
+            weaknesses.add(
+                    "the members accept plain text: set spec.tls.clients to Required, or to Disabled if that is meant");
+        }
+        if (!spec.statesStorage()) {
+            weaknesses.add(
+                    "the members have no volumes, so the data is lost with their pods: set spec.storage.persistent,"
+                            + " or spec.storage.emptyDir to {} if that is meant");
+        }
+        if (!spec.statesCompaction()) {
+            weaknesses.add(
+                    "the history grows until it fills the quota: set spec.options.autoCompactionMode to periodic, and"
+                            + " autoCompactionRetention to 1h, or to \"0\" if a client compacts");
+        }
+        return weaknesses.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Condition.of(TYPE, false, NOT_STATED, String.join("; ", weaknesses)));
+    }
+
+    private List<String> listNotes() {
         var notes = new ArrayList<String>();
-        if (templates.stream().anyMatch(template -> template.persistent() == null)) {
-            notes.add("the members have no volumes, so the data is lost with their pods: set spec.storage.persistent");
-        }
-        if (!view.spec().requiresUsers() && allowsPlainText()) {
-            notes.add("any client that reaches the cluster can read and write: set spec.tls.clients to Required");
-        }
-        var options = view.spec().options();
-        if (options == null || options.autoCompactionRetention() == null) {
+        if (new RefusedEdits(view.seen(), view.record()).omitsTls()) {
             notes.add(
-                    "unless a client compacts the history, it fills the quota: set spec.options.autoCompactionMode and autoCompactionRetention");
+                    "spec.tls is omitted, so the members keep their TLS: only spec.tls.clients: Disabled turns it off");
         }
         var tls = view.spec().tls();
         if (tls != null && tls.secrets() != null && !tls.validatesUpdates()) {

@@ -286,7 +286,7 @@ final class StatusReport {
         if (size != null && size > 0 && size % 2 == 0) {
             warned = warned.warningEvent("EvenSize", size + " members tolerate no more failures than " + (size - 1));
         }
-        var safe = safety.filter(condition -> condition.status() == Condition.Status.FALSE);
+        var safe = safety.filter(SettingsSafety::needsEvent);
         if (safe.isPresent()) {
             warned = warned.warningEvent(safe.get().reason(), safe.get().message());
         }

@@ -8,6 +8,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.EtcdException;
+import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -33,7 +34,10 @@ public record ChangeUsers(String summary) implements ExternalAction {
     public record Handler(Etcd etcd) implements ActionHandler<ChangeUsers, ClusterSpec, ClusterStatus> {
         @Override
         public void handle(ChangeUsers act, Observed<ClusterSpec, ClusterStatus> seen, ActionContext context) {
-            var passwords = ClusterTls.named(seen).known().orElseThrow().passwords();
+            var passwords = ClusterTls.named(EffectiveSpec.apply(seen))
+                    .known()
+                    .orElseThrow()
+                    .passwords();
             var own = OperatorUser.find(seen).orElseThrow();
             try {
                 var client = Users.client(etcd, seen);

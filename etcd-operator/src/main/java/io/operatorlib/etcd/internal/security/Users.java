@@ -8,6 +8,7 @@ import io.operatorlib.etcd.EtcdAuth;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
@@ -41,7 +42,7 @@ public record Users(@Nullable AuthSpec declared, long clusterId, EtcdAuth.State 
         @Override
         public Users poll(Observed<ClusterSpec, ClusterStatus> seen) {
             var auth = seen.spec().authentication();
-            return !areRead(seen) || ClusterTls.isPending(seen)
+            return !areRead(seen) || ClusterTls.isPending(EffectiveSpec.apply(seen))
                     ? NOT_READ
                     : new Users(auth, recordedId(seen), UserChanges.read(client(etcd, seen), auth));
         }

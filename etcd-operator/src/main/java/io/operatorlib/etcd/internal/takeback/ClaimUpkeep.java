@@ -13,16 +13,19 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.TerminatingClaims;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.ClaimMetadata;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -36,15 +39,29 @@ import java.util.TreeMap;
 public final class ClaimUpkeep {
     private ClaimUpkeep() {}
 
-    /** Removes the owner of claims that have to outlive the cluster. That must not wait, not even for the end of a pause. */
+    /**
+     * Removes the owner of claims that have to outlive the cluster, and ties the Secrets of their data to them. That must not wait,
+     * not even for the end of a pause.
+     */
     public static Contribution protect(ClusterView view) {
+        var spec = view.spec();
         var plan = Plan.<ClusterStatus>withoutStatus();
-        for (var claim : MemberVolume.outlivesCluster(view.spec()) ? findClaims(view) : List.<Part>of()) {
-            if (Ownership.isOwn(claim.meta(), view.seen())) {
-                plan = plan.independently(owner(Plan.withoutStatus(), view.seen(), claim, false));
+        var kept = new ArrayList<Part>();
+        for (var claim : areKept(spec, view.findRecord(), view.inventory()) ? findClaims(view) : List.<Part>of()) {
+            boolean staleMark = !MemberVolume.isKeptOnRequest(spec) && !claim.isRetired() && wasKeptOnRequest(claim);
+            if (Ownership.isOwn(claim.meta(), view.seen()) || staleMark) {
+                plan = plan.independently(release(view.seen(), claim));
             }
+            kept.add(claim);
         }
-        return Contribution.of(plan);
+        return Contribution.of(plan.and(SecretRetention.plan(view, kept)));
+    }
+
+    /** Tells whether the claims have to outlive the cluster now. By default they do once a member has been ready. */
+    static boolean areKept(ClusterSpec spec, Optional<BootstrapRecord> record, MemberInventory inventory) {
+        boolean started = record.map(BootstrapRecord::hasFormed).orElse(true)
+                || inventory.names().stream().anyMatch(inventory::isReady);
+        return MemberVolume.isKeptOnRequest(spec) || (MemberVolume.outlivesCluster(spec) && started);
     }
 
     /**
@@ -87,7 +104,7 @@ public final class ClaimUpkeep {
             if (!Ownership.isOwn(claim.meta(), seen)
                     && !MemberVolume.outlivesCluster(seen.spec())
                     && mayGetOwner(seen, claim)) {
-                plan = owner(plan, seen, claim, true);
+                plan = own(seen, claim);
             }
             all = all.with(Proposal.of(
                             Priority.ROUTINE, Impact.NONE, label(copies(plan, view.map(), claim), view, claim))
@@ -109,20 +126,58 @@ public final class ClaimUpkeep {
     }
 
     private static boolean mayGetOwner(Observed<?, ?> seen, Part claim) {
-        boolean retainedFromTheStart = Optional.of(claim.annotation(Annotations.TEMPLATE))
-                .filter(json -> !json.isEmpty())
-                .map(json -> MemberTemplate.parse(json).persistent())
-                .filter(Storage.Persistent::retained)
-                .isPresent();
-        return (retainedFromTheStart || !claim.annotation(Annotations.KEPT).isEmpty())
+        return (wasKeptOnRequest(claim)
+                        || !claim.annotation(Annotations.KEPT_BY_DEFAULT).isEmpty())
                 && !claim.isRetired()
                 && Ownership.otherOwner(claim.meta(), seen).isEmpty();
     }
 
-    private static Plan<ClusterStatus> owner(Plan<ClusterStatus> plan, Observed<?, ?> seen, Part claim, boolean owned) {
+    private static boolean wasKeptOnRequest(Part claim) {
+        return !claim.annotation(Annotations.KEPT).isEmpty()
+                || findRetainingTemplate(claim).isPresent();
+    }
+
+    private static Optional<MemberTemplate> findRetainingTemplate(Part claim) {
+        return Optional.of(claim.annotation(Annotations.TEMPLATE))
+                .filter(json -> !json.isEmpty())
+                .map(MemberTemplate::parse)
+                .filter(template ->
+                        template.persistent() != null && template.persistent().retained());
+    }
+
+    private static Plan<ClusterStatus> own(Observed<?, ?> seen, Part claim) {
+        return changeOwner(seen, claim, /* owned= */ true, removeMarks());
+    }
+
+    /** A claim that is kept by default loses each trace of a request, for which release 0.6.0 would give it an owner again. */
+    private static Plan<ClusterStatus> release(Observed<ClusterSpec, ?> seen, Part claim) {
+        var annotations = removeMarks();
+        annotations.put(MemberVolume.keptAnnotation(seen.spec()), "true");
+        findRetainingTemplate(claim)
+                .filter(any -> !MemberVolume.isKeptOnRequest(seen.spec()))
+                .ifPresent(template -> annotations.put(
+                        Annotations.TEMPLATE, removeRetention(template).json()));
+        return changeOwner(seen, claim, /* owned= */ false, annotations);
+    }
+
+    private static MemberTemplate removeRetention(MemberTemplate template) {
+        var volumes = Objects.requireNonNull(template.persistent());
+        return template.storedIn(
+                new Storage(null, new Storage.Persistent(volumes.size(), volumes.storageClassName(), null)));
+    }
+
+    private static Map<String, String> removeMarks() {
+        var annotations = new TreeMap<String, String>();
+        annotations.put(Annotations.KEPT, null);
+        annotations.put(Annotations.KEPT_BY_DEFAULT, null);
+        return annotations;
+    }
+
+    private static Plan<ClusterStatus> changeOwner(
+            Observed<?, ?> seen, Part claim, boolean owned, Map<String, String> annotations) {
         var metadata = Ownership.change(claim.meta(), seen, owned);
-        metadata.put("annotations", Collections.singletonMap(Annotations.KEPT, owned ? null : "true"));
-        return plan.patch(claim.named(), Map.of("metadata", metadata));
+        metadata.put("annotations", annotations);
+        return Plan.<ClusterStatus>withoutStatus().patch(claim.named(), Map.of("metadata", metadata));
     }
 
     private static Plan<ClusterStatus> copies(Plan<ClusterStatus> plan, V1ConfigMap map, Part claim) {

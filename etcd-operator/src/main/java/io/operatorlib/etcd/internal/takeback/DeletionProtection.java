@@ -10,7 +10,6 @@ import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.TerminatingClaims;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
-import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.Map;
@@ -69,9 +68,11 @@ public final class DeletionProtection {
                 .map(changes ->
                         plan.patch(Ownership.toObject(seen.meta()), Map.of("metadata", Map.of("annotations", changes))))
                 .orElse(plan);
-        if (plan.status() != null && seen.spec().persistent() && MemberVolume.isRetained(seen.spec())) {
-            whole = whole.condition(
-                    ClaimUpkeep.reportRetention(seen, TerminatingClaims.of(seen, MemberInventory.of(seen))));
+        if (plan.status() != null && seen.spec().persistent()) {
+            var inventory = MemberInventory.of(seen);
+            if (ClaimUpkeep.areKept(seen.spec(), BootstrapRecord.find(seen).map(BootstrapRecord::read), inventory)) {
+                whole = whole.condition(ClaimUpkeep.reportRetention(seen, TerminatingClaims.of(seen, inventory)));
+            }
         }
         return plan.status() != null && seen.spec().isProtected() ? whole.condition(advice(seen.meta())) : whole;
     }

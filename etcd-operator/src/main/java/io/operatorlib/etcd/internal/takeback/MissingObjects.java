@@ -7,6 +7,7 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.MemberNames;
@@ -69,7 +70,7 @@ final class MissingObjects {
                         .filter(MemberTemplate::hasIssuedCertificate)
                         .isPresent())
                 .forEach(pod -> names.add(pod.name()));
-        var tls = seen.spec().tls();
+        var tls = EffectiveSpec.apply(seen).spec().tls();
         if (!names.isEmpty() || (tls != null && tls.secrets() == null)) {
             names.add(SecretNames.authority(seen.meta()));
             names.add(SecretNames.spare(seen.meta()));

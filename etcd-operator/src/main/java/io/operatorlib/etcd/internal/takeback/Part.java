@@ -188,7 +188,7 @@ record Part(Type type, KubernetesObject named, Meta meta) {
         var metadata = Ownership.change(meta, seen, !kept);
         var changes = new TreeMap<>(annotations);
         if (kept) {
-            changes.put(Annotations.KEPT, "true");
+            changes.put(MemberVolume.keptAnnotation(seen.spec()), "true");
         }
         if (!changes.isEmpty()) {
             metadata.put("annotations", changes);

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>objects have {@link LostLabels}: put them back
  *   <li>the cluster has a record or members of its own: adopt what belongs to them
- *   <li>the user has said to start anew: delete the earlier record and pods, and keep the volumes
+ *   <li>the user has said to start anew: delete the earlier record, pods and keys, and keep the volumes
  *   <li>there is no earlier data, and none is expected: bootstrap as always
  *   <li>one {@link EarlierCluster} is evidently meant: wait a moment for missing parts, then begin its {@link Adoption}
  *   <li>otherwise change nothing, and list the {@link Choices}
@@ -166,7 +166,8 @@ public final class TakeBack {
             boolean inTheWay = part.type() == Part.Type.RECORD
                     && part.isFree(view.seen())
                     && !part.meta().deleting();
-            plan = inTheWay ? plan.delete(part.named()) : plan;
+            boolean unwanted = part.type() == Part.Type.SECRET && part.isFree(view.seen()) && isKeyToDiscard(part);
+            plan = inTheWay || unwanted ? plan.delete(part.named()) : plan;
         }
         for (var pod : view.seen().watched(PodView.class)) {
             var part = Part.of(pod);
@@ -176,6 +177,12 @@ public final class TakeBack {
                 ? Optional.of(Contribution.waiting(
                         plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept"))
                 : adopt(Adoption.ofNewCluster(view));
+    }
+
+    /** Clients of the earlier data must not get into an empty cluster of that name. The operator's password opens the kept volumes. */
+    private boolean isKeyToDiscard(Part secret) {
+        return annotation(Choices.START_ANEW).equals(view.meta().uid())
+                && !secret.name().equals(SecretNames.operatorUser(view.meta()));
     }
 
     private Optional<Contribution> begin(EarlierCluster cluster) {

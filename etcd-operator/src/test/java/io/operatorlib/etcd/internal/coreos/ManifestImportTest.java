@@ -35,7 +35,19 @@ class ManifestImportTest {
                         "metadata",
                         Map.of("name", "old"),
                         "spec",
-                        Map.of("size", 3, "version", "3.4.23", "scheduling", Map.of("antiAffinity", "Required"))));
+                        Map.of(
+                                "size",
+                                3,
+                                "version",
+                                "3.4.23",
+                                "scheduling",
+                                Map.of("antiAffinity", "Required"),
+                                "tls",
+                                Map.of("clients", "Disabled"),
+                                "storage",
+                                Map.of("emptyDir", Map.of()),
+                                "options",
+                                Map.of("autoCompactionMode", "periodic", "autoCompactionRetention", "0"))));
     }
 
     @Test

@@ -45,7 +45,7 @@ final class ClusterConditionsTest {
         cluster.known();
         assertThat(cluster.steps()).as("it is repaired as any other").isNotEmpty();
         assertThat(new ClusterFixture(THREE).formed().known().reason("SettingsSafe"))
-                .isEqualTo("True Safe");
+                .isEqualTo("False WeaknessNotStated");
     }
 
     @ParameterizedTest

@@ -45,6 +45,7 @@ import io.operatorlib.etcd.internal.restore.RestoreRequest;
 import io.operatorlib.etcd.internal.restore.RestoreSpec;
 import io.operatorlib.etcd.internal.restore.seed.SnapshotData;
 import io.operatorlib.etcd.internal.takeback.FirstCluster;
+import io.operatorlib.internal.json.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,9 +101,20 @@ public final class ClusterFixture {
         this.template = MemberTemplate.of(this.spec, trust);
     }
 
-    /** A spec as a user writes it, with single quotation marks. */
+    /**
+     * A spec as a user writes it, with single quotation marks. The fixture plans without {@code EffectiveSpec}, so plain text and the
+     * deletion of volumes are stated unless the spec says otherwise. {@code SafeDefaultsTest} has the defaults.
+     */
     private static ClusterSpec parse(String json) {
-        return new Gson().fromJson(json.replace('\'', '"'), ClusterSpec.class);
+        var spec = Json.parse(json.replace('\'', '"'));
+        if (!spec.has("tls") && !Json.object(spec, "legacy").has("TLS")) {
+            spec.add("tls", Json.parse("{\"clients\":\"Disabled\"}"));
+        }
+        var volumes = Json.object(spec, "storage", "persistent");
+        if (volumes.has("size") && !volumes.has("retention")) {
+            volumes.addProperty("retention", "Delete");
+        }
+        return new Gson().fromJson(spec, ClusterSpec.class);
     }
 
     public ClusterFixture edited(String json) {

@@ -28,13 +28,12 @@ class SettingsSafetyTest {
             'userSecret':'root'                                           | False UsersWithoutTls         | peer port
             'userSecret':'root','tls':{'clients':'Optional'}              | False UsersWithoutTls         | plain text
             'tls':{'clients':'Required','requireClientCertificate':false} | False ClientsNotAuthenticated | any client
-            'tls':{'clients':'Required'}                                  | True Safe                     | no volumes
+            'tls':{'clients':'Required'}                                  | False WeaknessNotStated       | no volumes
             'options':{'maxRequestBytes':'50Mi'}                          | False LargeRequests           | 2000Mi
-            'options':{'maxRequestBytes':'16Mi'}                          | True Safe                     | any client
-            'paused':false                                                | True Safe                     | any client
-            'tls':{'clients':'Optional'}                                  | True Safe                     | any client
-            'storage':{'persistent':{'size':'1Gi'}}                       | True Safe                     | autoCompactionMode
-            'tls':{'clients':'Required','secrets':{'server':'s','client':'c'}} | True Safe                | tls.updates
+            'options':{'maxRequestBytes':'16Mi'}                          | False WeaknessNotStated       | no volumes
+            'storage':{'persistent':{'size':'1Gi'}}                       | False WeaknessNotStated       | autoCompactionMode
+            'storage':{'emptyDir':{}},'options':{'autoCompactionMode':'periodic','autoCompactionRetention':'0'} | True Safe | no problem
+            'tls':{'clients':'Required','secrets':{'server':'s','client':'c'}} | False WeaknessNotStated  | tls.updates
             """)
     void aRiskIsNamed(String fields, String reason, String text) {
         var cluster = running(fields);

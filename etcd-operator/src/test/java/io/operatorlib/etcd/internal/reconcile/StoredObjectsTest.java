@@ -167,6 +167,12 @@ final class StoredObjectsTest {
             JsonObject original =
                     stored.find("EtcdCluster", Json.key(export).name()).orElseThrow();
             JsonObject converted = Json.parse(ClusterConversion.CONVERSION.convert(export.toString(), "v1"));
+            // an export of that release meant a cluster without the defaults of today
+            assertThat(converted
+                            .getAsJsonObject("spec")
+                            .remove(ClusterConversion.LEGACY_DEFAULTS)
+                            .getAsBoolean())
+                    .isTrue();
             assertThat(converted.get("spec")).isEqualTo(original.get("spec"));
         });
     }

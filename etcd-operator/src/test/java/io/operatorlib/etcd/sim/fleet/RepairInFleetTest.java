@@ -142,7 +142,7 @@ class RepairInFleetTest {
     private void create(String collection, String name) {
         cluster.create(collection, """
                 {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdCluster", "metadata": {"name": "%s"},
-                 "spec": {"size": 3, "version": "3.6.16"}}""".formatted(name));
+                 "spec": {"size": 3, "version": "3.6.16", "legacyDefaults": true}}""".formatted(name));
     }
 
     private List<String> listMembers() {

@@ -129,7 +129,7 @@ class CombinedEditsTest {
                 () -> cluster.kubernetes().list(TestCluster.PODS).toString().contains("--cert-file"));
         reports("Ready", "CrashLoopBackOff");
 
-        edit("tls", "null");
+        edit("tls", "{\"clients\":\"Disabled\"}");
 
         sim.eventually(
                 SOON,

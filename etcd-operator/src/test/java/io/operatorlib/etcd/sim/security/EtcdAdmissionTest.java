@@ -279,7 +279,7 @@ class EtcdAdmissionTest {
             assertThat(cluster.model().auth().accepts("root", "r1")).isFalse();
             assertThat(selected(cluster)).hasSize(1);
 
-            cluster.editSpec("tls", "null");
+            cluster.editSpec("tls", "{\"clients\":\"Disabled\"}");
             cluster.converges(1);
         }
     }

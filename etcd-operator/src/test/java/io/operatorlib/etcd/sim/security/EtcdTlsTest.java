@@ -71,7 +71,7 @@ class EtcdTlsTest {
             if (persistent) {
                 assertThat(cluster.state().listed()).isEqualTo(before);
             }
-            cluster.editSpec("tls", "null");
+            cluster.editSpec("tls", "{\"clients\":\"Disabled\"}");
             cluster.isChanged("--listen-peer-urls=http://0.0.0.0:2380\"");
         });
     }

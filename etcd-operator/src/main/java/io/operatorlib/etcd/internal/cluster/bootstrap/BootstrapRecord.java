@@ -76,7 +76,7 @@ public record BootstrapRecord(
     /** The key of {@link #restore} in the data. */
     public static final String RESTORE = "restore";
 
-    /** The data of the record after a restore, instead of that in the ConfigMap, which cannot change. */
+    /** The data of the record after a restore or a change of its template, instead of that in the ConfigMap, which cannot change. */
     public static final String RESTORED_DATA = EtcdCluster.GROUP + "/restored-data";
 
     /** UIDs and decisions of EtcdRestores that have been carried out, separated by spaces; the newest is the last. */
@@ -247,6 +247,13 @@ public record BootstrapRecord(
         var none = new LinkedHashMap<String, Object>();
         none.put(name, null);
         return Map.of("metadata", Map.of("annotations", none));
+    }
+
+    /** The annotation after which a record has another template. */
+    public static Map<String, String> replaceTemplate(V1ConfigMap map, MemberTemplate template) {
+        var data = new TreeMap<>(data(map));
+        data.put("template", template.json());
+        return Map.of(RESTORED_DATA, GSON.toJson(data));
     }
 
     /** A merge patch that records the UIDs of the seed members' pods. */

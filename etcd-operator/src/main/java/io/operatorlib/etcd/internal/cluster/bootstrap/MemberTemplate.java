@@ -206,6 +206,18 @@ public record MemberTemplate(
                 : with(tls.trusting(other.tls.trust()));
     }
 
+    /** Tells whether etcd compacts its history by itself. A retention of 0 turns that off. */
+    public boolean compacts() {
+        String retention = options == null ? null : options.autoCompactionRetention();
+        return retention != null && !retention.matches("0+[hms]?");
+    }
+
+    /** The same template with other options. */
+    public MemberTemplate withOptions(@Nullable EtcdOptions other) {
+        return new MemberTemplate(
+                version, repository, image, storage, resources, scheduling, other, pod, tls, flags, signedTokens);
+    }
+
     /** Tells whether members need a certificate from the operator. */
     public boolean hasIssuedCertificate() {
         return tls != null && tls.secrets() == null;

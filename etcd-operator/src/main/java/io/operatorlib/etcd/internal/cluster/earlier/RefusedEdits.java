@@ -33,7 +33,12 @@ public record RefusedEdits(Observed<ClusterSpec, ?> seen, BootstrapRecord record
     /** On the record, beside {@link BootstrapRecord#REFUSED}: fields of the spec, separated by commas. */
     public static final String FIELDS = EtcdCluster.GROUP + "/refused-edits";
 
-    private static final String STORAGE = "storage";
+    /** On the record: those of {@link #FIELDS} that are listed only for the {@link RollbackGuard}, and need no confirmation. */
+    static final String OMITTED = EtcdCluster.GROUP + "/omitted-fields";
+
+    static final String STORAGE = "storage";
+    static final String TLS = "tls";
+    static final String OPTIONS = "options";
 
     /** The fields that are neither reverted nor confirmed. */
     public Set<String> findUnconfirmed() {
@@ -52,7 +57,7 @@ public record RefusedEdits(Observed<ClusterSpec, ?> seen, BootstrapRecord record
         return record.rollouts()
                         .refusedGeneration()
                         .equals(Optional.of(seen.meta().generation()))
-                && readRecorded().isEmpty();
+                && readList(FIELDS).isEmpty();
     }
 
     /** The releases that refused an edit have left that field of all members as it is in the record. */
@@ -65,11 +70,38 @@ public record RefusedEdits(Observed<ClusterSpec, ?> seen, BootstrapRecord record
     }
 
     private Set<String> readRecorded() {
+        var fields = new TreeSet<>(readList(FIELDS));
+        fields.removeAll(readList(OMITTED));
+        return fields;
+    }
+
+    private Set<String> readList(String annotation) {
         return BootstrapRecord.find(seen)
                 .filter(any -> record.rollouts().refusedGeneration().isPresent()) // a restore removes only that
                 .map(map ->
-                        split(Ownership.meta(map.getMetadata()).annotations().getOrDefault(FIELDS, "")))
+                        split(Ownership.meta(map.getMetadata()).annotations().getOrDefault(annotation, "")))
                 .orElse(Set.of());
+    }
+
+    /** Tells whether the members keep their TLS although the spec omits it. */
+    public boolean omitsTls() {
+        return readList(OMITTED).contains(TLS);
+    }
+
+    /** The annotations of the record that list omitted fields beside the refused ones. A null value removes one. */
+    Map<String, String> holdOmitted(Set<String> omitted) {
+        var refused = isOfGeneration() ? findEdited() : readRecorded();
+        var all = new TreeSet<>(refused);
+        all.addAll(omitted);
+        var onlyOmitted = new TreeSet<>(omitted);
+        onlyOmitted.removeAll(refused);
+        long generation =
+                record.rollouts().refusedGeneration().orElse(seen.meta().generation());
+        var annotations = new TreeMap<String, String>();
+        annotations.put(FIELDS, all.isEmpty() ? null : String.join(",", all));
+        annotations.put(OMITTED, onlyOmitted.isEmpty() ? null : String.join(",", onlyOmitted));
+        annotations.put(BootstrapRecord.REFUSED, all.isEmpty() ? null : String.valueOf(generation));
+        return annotations;
     }
 
     private static Set<String> split(String fields) {

@@ -140,12 +140,27 @@ public record MemberInventory(
      * that of the claim, which can grow under a running pod.
      */
     public MemberTemplate template(String name, BootstrapRecord record) {
+        return findTemplate(name).orElseGet(() -> templateOnVolume(name, record));
+    }
+
+    /** The same without a record; empty if neither the pod nor the claim has a template. */
+    Optional<MemberTemplate> findTemplate(String name) {
+        var onVolume = findTemplateOnClaim(name).map(template -> withPresentStorage(name, template));
         return Optional.ofNullable(pods.get(name))
                 .flatMap(PodView::template)
-                .map(ofPod -> claims.containsKey(name) && ofPod.persistent() != null
-                        ? ofPod.storedIn(templateOnVolume(name, record).storage())
+                .map(ofPod -> onVolume.isPresent() && ofPod.persistent() != null
+                        ? ofPod.storedIn(onVolume.get().storage())
                         : ofPod)
-                .orElseGet(() -> templateOnVolume(name, record));
+                .or(() -> onVolume);
+    }
+
+    /** Tells whether a member of this bootstrap may have stored data. A seed member whose pod is gone may have. */
+    boolean mayHaveServed(BootstrapRecord record) {
+        return record.hasFormed()
+                || record.armed().entrySet().stream().anyMatch(seed -> {
+                    var pod = pods.get(seed.getKey());
+                    return pod == null || !pod.uid().equals(seed.getValue()) || !pod.neverServed(now);
+                });
     }
 
     /** Tells whether a member was created with a volume. During a change of the storage, only some are. */
@@ -159,12 +174,18 @@ public record MemberInventory(
 
     /** The template with which a member's pod is recreated on its volume. */
     public MemberTemplate templateOnVolume(String name, BootstrapRecord record) {
-        var claim = claims.get(name);
-        var template = Optional.ofNullable(claim)
-                .map(any -> Objects.requireNonNull(any.getMetadata()).getAnnotations())
+        return withPresentStorage(name, findTemplateOnClaim(name).orElseGet(record::template));
+    }
+
+    private Optional<MemberTemplate> findTemplateOnClaim(String name) {
+        return Optional.ofNullable(claims.get(name))
+                .map(claim -> Objects.requireNonNull(claim.getMetadata()).getAnnotations())
                 .map(annotations -> annotations.get(Annotations.TEMPLATE))
-                .map(MemberTemplate::parse)
-                .orElseGet(record::template);
+                .map(MemberTemplate::parse);
+    }
+
+    private MemberTemplate withPresentStorage(String name, MemberTemplate template) {
+        var claim = claims.get(name);
         var recorded = template.persistent();
         return claim == null || recorded == null
                 ? template

@@ -36,7 +36,8 @@ public final class MemberSecrets {
     private MemberSecrets() {}
 
     /** The time until the Secrets are read again. */
-    public static Duration interval(Observed<ClusterSpec, ClusterStatus> seen) {
+    public static Duration interval(Observed<ClusterSpec, ClusterStatus> stated) {
+        var seen = EffectiveSpec.apply(stated);
         var last = seen.externalState(NamedSecrets.class).known();
         if (last.filter(named -> named.failedReads() == 0 && named.isFor(seen.spec()))
                 .isEmpty()) {
@@ -47,7 +48,8 @@ public final class MemberSecrets {
 
     /** Reads the Secrets that the spec names, and those that members still use. */
     public static NamedSecrets read(
-            Observed<ClusterSpec, ClusterStatus> seen, Function<String, Optional<V1Secret>> secrets) {
+            Observed<ClusterSpec, ClusterStatus> stated, Function<String, Optional<V1Secret>> secrets) {
+        var seen = EffectiveSpec.apply(stated);
         try {
             return NamedSecrets.read(seen, former(seen), listMounted(seen), secrets);
         } catch (RuntimeException e) {

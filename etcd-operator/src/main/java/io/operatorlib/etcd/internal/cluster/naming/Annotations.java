@@ -40,6 +40,9 @@ public final class Annotations {
     /** On a volume claim that the operator has left without an owner, so that it outlives its cluster. */
     public static final String KEPT = EtcdCluster.GROUP + "/kept";
 
+    /** Instead of {@link #KEPT} if the spec names no retention. Release 0.6.0 would give a claim with that one its owner back. */
+    public static final String KEPT_BY_DEFAULT = EtcdCluster.GROUP + "/kept-by-default";
+
     /** On the volume claim of a seed member, until the cluster has formed. */
     public static final String UNFORMED = EtcdCluster.GROUP + "/unformed";
 

@@ -14,10 +14,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the owner references of objects that may have outlived their owner. */
 public final class Ownership {
+    public static final String CLAIM = "PersistentVolumeClaim";
+
     private Ownership() {}
 
     /** The metadata of an object that was read from the API server. */
@@ -84,18 +87,29 @@ public final class Ownership {
      * patch replaces the whole list, so it requires the version that was read. The caller may add to the result.
      */
     public static Map<String, Object> change(Meta object, Observed<?, ?> seen, boolean owned) {
+        return replaceOwners(object, owner -> hasName(owner, seen), owned ? List.of(seen.ownerReference()) : List.of());
+    }
+
+    /** The same for an object that the observed resource owns, and of all volume claims exactly these. */
+    public static Map<String, Object> shareWithClaims(Meta object, Observed<?, ?> seen, List<V1OwnerReference> claims) {
+        var added = new ArrayList<>(List.of(seen.ownerReference()));
+        added.addAll(claims);
+        return replaceOwners(
+                object, owner -> hasName(owner, seen) || owner.kind().equals(CLAIM), added);
+    }
+
+    private static Map<String, Object> replaceOwners(
+            Meta object, Predicate<Meta.Owner> removed, List<V1OwnerReference> added) {
         var owners = new ArrayList<V1OwnerReference>();
         object.owners().stream()
-                .filter(owner -> !hasName(owner, seen))
+                .filter(removed.negate())
                 .forEach(owner -> owners.add(new V1OwnerReference()
                         .apiVersion(owner.apiVersion())
                         .kind(owner.kind())
                         .name(owner.name())
                         .uid(owner.uid())
                         .controller(owner.controller() ? true : null)));
-        if (owned) {
-            owners.add(seen.ownerReference());
-        }
+        owners.addAll(added);
         var metadata = new TreeMap<String, Object>();
         metadata.put("resourceVersion", object.resourceVersion());
         metadata.put("ownerReferences", owners.isEmpty() ? null : owners);

@@ -47,8 +47,23 @@ public final class MemberVolume {
     /** @param template of the member's pod */
     public static V1PersistentVolumeClaim claim(
             Observed<ClusterSpec, ?> seen, BootstrapRecord record, MemberTemplate template, String name) {
+        return claim(seen, record, template, name, outlivesCluster(seen.spec()));
+    }
+
+    /**
+     * The claim of a seed member. Unless the spec asks for its retention, it has an owner until a member is ready, so that a
+     * cluster that never ran leaves nothing behind.
+     */
+    public static V1PersistentVolumeClaim claimOfSeed(
+            Observed<ClusterSpec, ?> seen, BootstrapRecord record, String name) {
+        var claim = claim(seen, record, record.template(), name, isKeptOnRequest(seen.spec()));
+        Objects.requireNonNull(claim.getMetadata()).putAnnotationsItem(Annotations.UNFORMED, "true");
+        return claim;
+    }
+
+    private static V1PersistentVolumeClaim claim(
+            Observed<ClusterSpec, ?> seen, BootstrapRecord record, MemberTemplate template, String name, boolean kept) {
         var storage = Objects.requireNonNull(template.persistent());
-        boolean kept = outlivesCluster(seen.spec());
         var meta = kept ? new V1ObjectMeta().namespace(seen.meta().namespace()).name(name) : seen.ownedMeta(name);
         meta.labels(Labels.of(seen.meta(), name))
                 .annotations(new TreeMap<>(Map.of(
@@ -57,7 +72,7 @@ public final class MemberVolume {
                         Annotations.NAMESPACE, seen.meta().namespace(),
                         Annotations.TEMPLATE, template.json())));
         if (kept) {
-            meta.putAnnotationsItem(Annotations.KEPT, "true");
+            meta.putAnnotationsItem(keptAnnotation(seen.spec()), "true");
         }
         ClaimMetadata.addTo(meta, seen.spec());
         return Resources.persistentVolumeClaim(meta, storage.size(), storage.storageClassName());
@@ -71,7 +86,18 @@ public final class MemberVolume {
 
     /** Tells whether volumes are kept when their cluster is deleted. */
     public static boolean outlivesCluster(ClusterSpec spec) {
+        var volumes = spec.storage() == null ? null : spec.storage().persistent();
+        return spec.isProtected() || volumes == null || volumes.retention() != Storage.Retention.DELETE;
+    }
+
+    /** Tells whether they are kept because the spec says so, and not by default. */
+    public static boolean isKeptOnRequest(ClusterSpec spec) {
         return spec.isProtected() || isRetained(spec);
+    }
+
+    /** The annotation of a claim that the operator leaves without an owner. */
+    public static String keptAnnotation(ClusterSpec spec) {
+        return isKeptOnRequest(spec) ? Annotations.KEPT : Annotations.KEPT_BY_DEFAULT;
     }
 
     /** The cluster to which a volume claim belongs, for the controller's watch. */

@@ -68,12 +68,13 @@ public record ClusterOptions(
         Integer electionTimeoutMillis,
 
         @Description("Whether automatic compaction retains history by age (periodic) or by number of revisions."
-                + " Requires autoCompactionRetention. Default: no automatic compaction.")
+                + " Requires autoCompactionRetention. Default: a new cluster keeps an hour of history; a running cluster"
+                + " keeps what its members have.")
         @Nullable
         CompactionMode autoCompactionMode,
 
         @Description("History to retain: a duration such as 30m or a number of hours in periodic mode, or a number of"
-                + " revisions in revision mode.")
+                + " revisions in revision mode. 0 turns compaction off, for clients that compact themselves.")
         @MaxLength(32)
         @Rule(
                 value = "self == '' || (self.matches('^[0-9]+(h|m|s)?$'))",
@@ -97,6 +98,23 @@ public record ClusterOptions(
         var set = new TreeMap<String, String>(flags == null ? Map.of() : flags);
         set.values().removeIf(value -> EmptyValues.text(value) == null);
         flags = set.isEmpty() ? null : Collections.unmodifiableMap(set);
+    }
+
+    /** The given options, or none, with a compaction. */
+    public static ClusterOptions withCompaction(@Nullable ClusterOptions given, CompactionMode mode, String retention) {
+        return given == null
+                ? new ClusterOptions(null, null, null, null, null, null, mode, retention, null, null)
+                : new ClusterOptions(
+                        given.quotaBackendBytes,
+                        given.maxRequestBytes,
+                        given.maxTxnOps,
+                        given.snapshotCount,
+                        given.heartbeatIntervalMillis,
+                        given.electionTimeoutMillis,
+                        mode,
+                        retention,
+                        given.flags,
+                        given.signedTokens);
     }
 
     /** The options with numbers of bytes, as etcd's flags have them. */

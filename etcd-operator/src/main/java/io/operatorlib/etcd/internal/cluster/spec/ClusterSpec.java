@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
         message = "size is missing: set the number of members of the cluster",
         fieldPath = ".size")
 @Rule(
-        value = "!has(self.size) || self.size != 0 || (has(self.storage) && has(self.storage.persistent))",
+        value = "!has(self.storage) || !has(self.storage.emptyDir)"
+                + " || (!has(self.size) || self.size != 0 || (has(self.storage) && has(self.storage.persistent)))",
         message =
                 "size 0 stops all pods and keeps their volumes, and needs storage.persistent: without it all data would"
                         + " be lost",
@@ -71,8 +72,8 @@ public record ClusterSpec(
         String image,
 
         @Description("Storage of the members: emptyDir or persistent. A larger size expands the volumes. A smaller"
-                + " size, another class or another kind of storage replaces the members one at a time. Default:"
-                + " emptyDir.")
+                + " size, another class or another kind of storage replaces the members one at a time. Default: for a"
+                + " new cluster, volumes of 8Gi in the default StorageClass; a running cluster keeps its storage.")
         @SerializedName("storage")
         @Nullable
         StorageSpec storageSpec,
@@ -112,7 +113,11 @@ public record ClusterSpec(
         @Nullable
         RestoreSource restoreFrom,
 
-        @Nullable TlsSpec tls,
+        @Description("TLS for client and peer connections. Default: a new cluster requires TLS, with certificates from"
+                + " the operator; a running cluster keeps what its members have.")
+        @SerializedName("tls")
+        @Nullable
+        TlsSpec tlsSpec,
 
         @Description("Name of a Secret with the keys username and password, which the operator uses to log in to"
                 + " etcd. The user needs the root role. Default: no login.")
@@ -148,7 +153,12 @@ public record ClusterSpec(
         @Description("Defragmentation, corruption checks and on-demand operations. Editing these settings restarts"
                 + " no member, unless you add a request that does.")
         @Nullable
-        MaintenanceSpec maintenance) {
+        MaintenanceSpec maintenance,
+
+        @Description("Set in a cluster that was written as v1beta2. If true, a new cluster has no TLS, volumes or"
+                + " compaction unless the spec asks for them. It has no effect on a running cluster. Default: false.")
+        @Nullable
+        Boolean legacyDefaults) {
 
     /** The kind with this spec. */
     public static final Kind<ClusterSpec, ClusterStatus> KIND =
@@ -164,17 +174,61 @@ public record ClusterSpec(
         options = EmptyValues.removed(options);
         pod = EmptyValues.removed(pod);
         restoreFrom = EmptyValues.object(EmptyValues.removed(restoreFrom));
-        tls = EmptyValues.removed(tls);
+        tlsSpec = EmptyValues.removed(tlsSpec);
         authentication = EmptyValues.removed(authentication);
         clientService = EmptyValues.removed(clientService);
         maintenance = EmptyValues.removed(maintenance);
     }
 
-    /** The encryption, also of a manifest for the CoreOS operator. The schema has the annotations of the accessor. */
-    @Description("TLS for client and peer connections. Default: plain text.")
-    @Override
+    /** The encryption, also of a manifest for the CoreOS operator; null for plain text. */
     public @Nullable TlsSpec tls() {
-        return tls == null ? TlsSpec.ofLegacy(legacy) : tls;
+        if (tlsSpec == null) {
+            return TlsSpec.ofLegacy(legacy);
+        }
+        return tlsSpec.clients() == TlsSpec.Clients.DISABLED ? null : tlsSpec;
+    }
+
+    /** Tells whether the spec chooses between TLS and plain text. */
+    public boolean statesTls() {
+        return tlsSpec != null || TlsSpec.ofLegacy(legacy) != null;
+    }
+
+    /** Tells whether the spec chooses between volumes and {@code emptyDir}. */
+    public boolean statesStorage() {
+        return storageSpec != null && (storageSpec.persistent() != null || storageSpec.emptyDir() != null);
+    }
+
+    /** Tells whether the spec chooses a compaction, or turns it off. */
+    public boolean statesCompaction() {
+        return options != null && (options.autoCompactionMode() != null || options.autoCompactionRetention() != null);
+    }
+
+    /** The same spec with other values of the three fields that protect the data. */
+    public ClusterSpec with(
+            @Nullable TlsSpec otherTls, @Nullable StorageSpec otherStorage, @Nullable ClusterOptions otherOptions) {
+        return new ClusterSpec(
+                size,
+                version,
+                repository,
+                image,
+                otherStorage,
+                resources,
+                scheduling,
+                otherOptions,
+                pod,
+                upgradePath,
+                legacy,
+                paused,
+                restoreFrom,
+                otherTls,
+                userSecret,
+                upgradeBackup,
+                authentication,
+                clientService,
+                deletionProtection,
+                disruptionBudget,
+                maintenance,
+                legacyDefaults);
     }
 
     /** The settings of the Service for clients. */
@@ -193,6 +247,10 @@ public record ClusterSpec(
 
     public boolean isPaused() {
         return Boolean.TRUE.equals(paused);
+    }
+
+    public boolean hasLegacyDefaults() {
+        return Boolean.TRUE.equals(legacyDefaults);
     }
 
     public boolean isProtected() {

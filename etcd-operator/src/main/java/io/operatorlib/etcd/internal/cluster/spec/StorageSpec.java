@@ -37,7 +37,8 @@ public record StorageSpec(
 
             @Description("Whether a volume is deleted or retained when its member is removed or the cluster is"
                     + " deleted. A new EtcdCluster with the same name adopts the retained volumes. Can be changed"
-                    + " at any time, without a restart. Default: Delete.")
+                    + " at any time, without a restart. Default: the volumes outlive the cluster, and that of a"
+                    + " removed member is deleted.")
             @Nullable
             Retention retention,
 
@@ -52,6 +53,11 @@ public record StorageSpec(
                             + " Kubernetes' volume controllers are reserved.")
             @Nullable
             Map<String, String> annotations) {}
+
+    /** Volumes with the default retention; a null class is the default one. */
+    public static StorageSpec ofVolumes(String size, @Nullable String storageClassName) {
+        return new StorageSpec(null, new Persistent(size, storageClassName, null, null, null));
+    }
 
     Storage withoutMetadata() {
         return new Storage(

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The encryption of a cluster. */
 public record TlsSpec(
         @Description("Whether clients must use TLS. Optional also accepts plain text on the same port, so that you"
-                + " can migrate clients. Peer traffic is encrypted in both cases.")
+                + " can migrate clients. Peer traffic is encrypted in both cases. Disabled turns off TLS for clients and"
+                + " peers, and the other fields then have no effect.")
         Clients clients,
 
         @Description("Secrets with your own certificates, for example from cert-manager. Default: the operator issues"
@@ -116,7 +117,10 @@ public record TlsSpec(
         OPTIONAL,
         /** TLS with a client certificate. */
         @SerializedName("Required")
-        REQUIRED
+        REQUIRED,
+        /** Plain text only. No member's template has this value: it has no TLS settings instead. */
+        @SerializedName("Disabled")
+        DISABLED
     }
 
     /** The names of the files in Secrets. */

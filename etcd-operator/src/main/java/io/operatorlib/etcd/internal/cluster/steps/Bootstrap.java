@@ -77,9 +77,10 @@ public final class Bootstrap {
                 .filter(seed -> MemberChange.between(view.template(seed), declared) != MemberChange.NONE
                         && corrections.findRestartable(seed).isEmpty())
                 .findFirst()
-                .map(seed -> "the cluster has not formed, but " + seed + " may have data that this edit would lose: "
-                        + String.join("; ", view.template(seed).differences(declared))
-                        + ". To start without data, delete the EtcdCluster and create it again");
+                .map(
+                        seed -> "the cluster has not formed, but " + seed + " may have data that this edit would lose: "
+                                + String.join("; ", view.template(seed).differences(declared))
+                                + ". To start without data, delete the EtcdCluster with its volume claims, and create it again");
     }
 
     /** There is no bootstrap record: creates one. */
@@ -93,7 +94,7 @@ public final class Bootstrap {
                     Plan.withoutStatus(), Reason.HIBERNATED, "the cluster has not started, because spec.size is 0");
         }
         var initialData = view.initialData();
-        var problem = initialData.problem(seen.spec());
+        var problem = initialData.problem(seen.spec()).or(this::askForTls);
         if (problem.isPresent()) {
             return Contribution.blocked(Reason.SPEC_INVALID, problem.get());
         }
@@ -124,6 +125,16 @@ public final class Bootstrap {
                 seeds(plan, record),
                 Reason.BOOTSTRAPPING,
                 "bootstrapping with the seed members " + String.join(", ", record.seeds()));
+    }
+
+    /** Data from a snapshot has clients already. With TLS they might be locked out, and without it the data would be open. */
+    private Optional<String> askForTls() {
+        return Optional.of(
+                        "spec.restoreFrom needs spec.tls.clients, because the restored data has clients already: set it to"
+                                + " Required if they use TLS, or to Disabled if they connect in plain text")
+                .filter(any -> seen.spec().restoreFrom() != null
+                        && !seen.spec().statesTls()
+                        && !seen.spec().hasLegacyDefaults());
     }
 
     /** The record exists, and is not armed: the seed members' pods still have their scheduling gates. */
@@ -291,9 +302,7 @@ public final class Bootstrap {
         var render = new MemberPod(seen, record, view.initialData());
         for (String seed : record.seeds()) {
             if (record.template().persistent() != null && !inventory.claims().containsKey(seed)) {
-                var claim = MemberVolume.claim(seen, record, record.template(), seed);
-                Objects.requireNonNull(claim.getMetadata()).putAnnotationsItem(Annotations.UNFORMED, "true");
-                plan = plan.create(claim);
+                plan = plan.create(MemberVolume.claimOfSeed(seen, record, seed));
             }
             if (!inventory.pods().containsKey(seed)) {
                 plan = plan.create(render.seed(seed));

@@ -99,7 +99,7 @@ public final class UnreachableCluster {
                         : Report.blocked(
                                 Reason.BOOTSTRAP_BROKEN,
                                 describeLoss() + ". It is not known whether the cluster had stored any data: delete the"
-                                        + " EtcdCluster and create it again"));
+                                        + " EtcdCluster with its volume claims, and create it again"));
     }
 
     /** Why the quorum is lost, without the advice. */
@@ -179,7 +179,7 @@ public final class UnreachableCluster {
             return Report.waiting(
                     Reason.POD_NOT_RUNNING,
                     neverRan
-                            ? trouble
+                            ? trouble + adviseOnStorageClass()
                                     + ". No member has run yet: correct the spec, and the cluster is bootstrapped again"
                             : trouble);
         }
@@ -189,6 +189,19 @@ public final class UnreachableCluster {
         return record.hasFormed()
                 ? Report.waiting(Reason.ETCD_UNREACHABLE, "etcd does not answer: " + why + adviceOnAuthorities())
                 : Report.waiting(Reason.BOOTSTRAPPING, "the seed members are starting: " + why);
+    }
+
+    /** The API server writes the name of the default StorageClass into each claim that names none, if there is such a class. */
+    private String adviseOnStorageClass() {
+        boolean lacksClass = inventory.claims().values().stream()
+                .anyMatch(claim -> claim.getSpec() != null
+                        && claim.getSpec().getStorageClassName() == null
+                        && MemberVolume.capacity(claim).isEmpty());
+        return lacksClass
+                ? ". The volume claims have no StorageClass, because none is the default: name one in"
+                        + " spec.storage.persistent.storageClassName, with a size, or set spec.storage.emptyDir to {} if the"
+                        + " data may be lost with the pods"
+                : "";
     }
 
     /** Members that trust only a former authority refuse the operator, which therefore cannot restart them one by one. */

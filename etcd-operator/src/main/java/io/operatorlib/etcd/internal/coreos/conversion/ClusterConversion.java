@@ -30,6 +30,9 @@ public final class ClusterConversion {
     /** The default version of the CoreOS operator. */
     static final String DEFAULT_VERSION = "3.2.13";
 
+    /** Keeps the meaning of a new cluster. Explicit values would also weaken a running one that is written through this version. */
+    public static final String LEGACY_DEFAULTS = "legacyDefaults";
+
     private static final String CLAIM = "persistentVolumeClaimSpec";
     private static final int CLIENT_PORT = EtcdCluster.CLIENT_PORT;
 
@@ -67,6 +70,7 @@ public final class ClusterConversion {
             JsonTree.put(spec, pod.isEmpty() ? null : pod, "legacy", "pod");
         }
         old.forEach((name, value) -> JsonTree.put(spec, JsonTree.empty(value) ? null : value, "legacy", name));
+        spec.put(LEGACY_DEFAULTS, true);
         return spec;
     }
 
@@ -123,7 +127,8 @@ public final class ClusterConversion {
         return claim;
     }
 
-    static Map<String, Object> fromHub(Map<String, Object> hub) {
+    /** Converts an object of {@code v1} to {@code v1beta2}. */
+    public static Map<String, Object> fromHub(Map<String, Object> hub) {
         var old = new LinkedHashMap<>(hub);
         old.remove("status");
         if (hub.get("spec") instanceof Map<?, ?>) {

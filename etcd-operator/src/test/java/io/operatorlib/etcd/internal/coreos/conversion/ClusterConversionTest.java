@@ -29,6 +29,7 @@ class ClusterConversionTest implements CoreOsContract {
                 "spec.scheduling.nodeGoneAfterSeconds of v1 in v1beta2",
                 "spec.options of v1 in v1beta2",
                 "spec.legacy of v1 in v1beta2",
+                "spec.legacyDefaults of v1 in v1beta2",
                 // an older shape's word for what has another by now
                 "spec.baseImage of v1beta2 in v1",
                 "spec.pod.pv of v1beta2 in v1",

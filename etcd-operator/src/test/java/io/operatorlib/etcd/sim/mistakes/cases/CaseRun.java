@@ -76,6 +76,7 @@ public final class CaseRun {
         create(BuiltInKinds.of(V1ConfigMap.class), Testbed.CONFIG_MAP, "data: {percent: '80'}");
         int first = played.phase() == Phase.RESIZING ? (played.size() == 1 ? 3 : 1) : played.size();
         change("size: %d, version: '%s', options: {quotaBackendBytes: %dMi}".formatted(first, Case.VERSION, QUOTA_MIB));
+        change("legacyDefaults: true"); // the testbeds' clients speak plain text
         change(played.volumes() ? "storage: {persistent: {size: 1Gi}}" : "");
         change(played.phase() == Phase.CORRUPT ? "maintenance: {corruptionCheck: {intervalSeconds: 20}}" : "");
         if (played.phase() == Phase.BOOTSTRAPPING) {

@@ -38,6 +38,7 @@ public final class WrongEdits {
                     "scheduling: {antiAffinity: Always}",
                     "scheduling: {nodeGoneAfterSeconds: 5}",
                     "pod: {ids: Random}",
+                    "legacyDefaults: 'yes'",
                     "tls: {clients: Required, peers: Members}",
                     "maintenance: {corruptionCheck: {intervalSeconds: 1}}")
             .map(fields -> Json.parse("{" + fields + "}"))

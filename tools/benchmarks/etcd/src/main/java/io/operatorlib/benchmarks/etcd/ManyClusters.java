@@ -93,7 +93,7 @@ public final class ManyClusters {
 
         Duration before = cpu(operator);
         for (int i = 1; i <= clusters; i++) {
-            admin.apply(EtcdAdmin.cluster("c" + (i - 1), 3, EtcdStandIns.VERSION));
+            admin.apply(EtcdAdmin.plainCluster("c" + (i - 1), 3, EtcdStandIns.VERSION));
             int created = i;
             if (i % AT_ONCE == 0 || i == clusters) {
                 await("the clusters are ready", () -> {

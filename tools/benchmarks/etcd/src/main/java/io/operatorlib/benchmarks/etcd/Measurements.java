@@ -109,7 +109,7 @@ public final class Measurements {
         for (int round = 0; round <= rounds; round++) {
             String name = "create-" + round;
             long begin = System.nanoTime();
-            admin.apply(EtcdAdmin.cluster(name, 3, programs.etcdVersion()));
+            admin.apply(EtcdAdmin.plainCluster(name, 3, programs.etcdVersion()));
             until("three pods of " + name, () -> admin.endpoints(name).size() == 3);
             awaitReads(admin.endpoints(name));
             var time = since(begin);
@@ -123,7 +123,7 @@ public final class Measurements {
 
     /** The time from the loss of a member's data until three voting members serve again, for both kinds of loss. */
     private void replace(int rounds) throws Exception {
-        admin.apply(EtcdAdmin.cluster("replace", 3, programs.etcdVersion()));
+        admin.apply(EtcdAdmin.plainCluster("replace", 3, programs.etcdVersion()));
         until("three voters", () -> admin.healthy("replace", 3));
         var times = new EnumMap<Loss, List<Duration>>(Loss.class);
         for (int round = 0; round <= rounds; round++) {
@@ -164,7 +164,7 @@ public final class Measurements {
     private void steady(int clusters) throws Exception {
         for (int number = 0; number < clusters; number++) {
             String name = "steady-" + number;
-            admin.apply(EtcdAdmin.cluster(name, 3, programs.etcdVersion()));
+            admin.apply(EtcdAdmin.plainCluster(name, 3, programs.etcdVersion()));
             until("three voters of " + name, () -> admin.healthy(name, 3));
         }
         Thread.sleep(WARM_UP.toMillis());

@@ -58,7 +58,7 @@ final class UpgradeMeasurement {
 
     private Result upgrade(String name) throws Exception {
         var upgrade = new Upgrade(admin, name, List.copyOf(etcds.keySet()));
-        admin.apply(EtcdAdmin.cluster(name, 3, etcds.firstKey()));
+        admin.apply(EtcdAdmin.plainCluster(name, 3, etcds.firstKey()));
         Timing.until("three voters of " + name, () -> admin.healthy(name, 3));
         // the pods keep their addresses, because only their images change
         var result = measure(admin.endpoints(name), () -> {

@@ -68,28 +68,17 @@ class BackupE2E {
             Await.until("the cluster serves", () -> admin.healthy("example", 1));
             var manifest = BuildOutput.file("etcd-operator/src/test/resources/coreos/backup-periodic.yaml");
             admin.apply(Files.readString(manifest).replace("namespace: default", "namespace: backup-coreos"));
-            Await.until(
-                    "there is a schedule",
-                    () -> find(admin, CRON_JOBS, "example-backup").isPresent());
-            takeOneNow(admin, "example-backup");
+            
             Await.until(
                     "the snapshot is verified",
                     () -> verified(admin, "example"),
                     () -> find(admin, BACKUPS, "example"));
-            assertThat(store.objects())
-                    .hasSize(2)
+            assertThat(find(admin, CRON_JOBS, "example-backup")).isPresent();
+assertThat(store.objects()).hasSize(2)
                     .allMatch(path -> path.startsWith("example.backup/backup-coreos/example/"));
             admin.client().delete(BACKUPS, admin.key("example"), DeleteOptions.DEFAULT);
             admin.delete("example");
         }
-    }
-
-    /** Does what {@code kubectl create job --from=cronjob/NAME} does. */
-    private static void takeOneNow(EtcdAdmin admin, String cronJob) {
-        var template = Json.object(find(admin, CRON_JOBS, cronJob).orElseThrow(), "spec", "jobTemplate");
-        var job = template.deepCopy();
-        Json.object(job, "metadata").addProperty("name", cronJob + "-now");
-        admin.client().create(BuiltInKinds.of(V1Job.class), admin.key("").namespace(), job, "test");
     }
 
     @Test

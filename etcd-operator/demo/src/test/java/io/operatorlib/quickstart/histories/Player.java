@@ -85,8 +85,8 @@ final class Player {
         var marker = store.file("etcd/" + site.namespace + "/db/start-empty");
         Files.createDirectories(marker.getParent());
         Files.createFile(marker);
-        SCHEDULES.forEach(this::schedule);
         create("db", ", restoreFrom: {optional: true, " + STORE + "}");
+SCHEDULES.forEach(this::schedule);
         check();
         for (var step : history.steps()) {
             played++;
@@ -209,12 +209,14 @@ final class Player {
         }
     }
 
-    private void schedule(String name) {
+    /** A schedule takes its first snapshot at once. */
+private void schedule(String name) {
         site.apply(
                 "EtcdBackup",
                 name,
                 "cluster: db, " + STORE + ", schedule: {cron: '0 0 29 2 *', keep: " + Expected.KEEP + "}");
-    }
+expected.stored(site.awaitSnapshot(name, ""), name, expected.life(), expected.keys, Expected.KEEP);
+}
 
     private void scheduled(String backup, String job) {
         String before = site.lastSnapshot(backup);

@@ -94,6 +94,10 @@ record BackupJob(
         return annotations.containsKey(BackupNames.REQUESTED);
     }
 
+    boolean first() {
+        return annotations.containsKey(FirstSnapshot.ATTEMPT);
+    }
+
     boolean trial() {
         return annotations.containsKey(BackupNames.TRIAL);
     }

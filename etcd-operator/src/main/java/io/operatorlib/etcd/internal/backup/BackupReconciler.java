@@ -18,8 +18,8 @@ import java.util.Optional;
  * Decides what to do for one {@code EtcdBackup}.
  *
  * <p><b>Flow.</b> Without a schedule, one Job takes one snapshot; its name contains a hash of the spec, so that a corrected spec
- * gets another Job. With a schedule, a CronJob makes the Jobs, also while the operator does not run. {@link BackupReport} adds the
- * results that the pods of the Jobs left.
+ * gets another Job. With a schedule, a CronJob makes the Jobs, also while the operator does not run, and the {@link
+ * FirstSnapshot} is taken at once. {@link BackupReport} adds the results that the pods of the Jobs left.
  *
  * <p><b>Guarantees.</b> No snapshot is ever deleted by this class; retention is a matter of the program that takes them. A spec
  * that cannot be carried out leaves the Jobs and the schedule as they are, except for the {@link PlainTextGuard}.
@@ -134,13 +134,16 @@ public final class BackupReconciler {
         var suspended = Boolean.TRUE.equals(schedule.suspend())
                 ? Optional.of("spec.schedule.suspend is true")
                 : Optional.of("the cluster " + source.name() + " is hibernated").filter(any -> source.hibernated());
-        var plan = report(jobs.stream().filter(job -> !job.trial()).toList(), Optional.of(cron))
+        var first = new FirstSnapshot(
+                seen, source, jobs.stream().filter(job -> !job.trial()).toList());
+        var plan = report(first.jobsOfStore(), Optional.of(cron))
                 .plan(suspended)
                 .and(RebuildCheck.plan(seen, source));
         for (var job : jobs) {
             plan = job.trial() && !job.terminating() ? plan.delete(job.named()) : plan;
         }
-        return prepare(plan).apply(DueJob.addStartTime(resources.cronJob(cron, zone, suspended.isPresent()), seen));
+        var cronJob = first.addNote(DueJob.addStartTime(resources.cronJob(cron, zone, suspended.isPresent()), seen));
+        return first.addTo(prepare(plan).apply(cronJob), resources, suspended.isPresent());
     }
 
     /** Adds what the pods of a Job need before they can start. */

@@ -149,7 +149,7 @@ public final class BackupReport {
     }
 
     /** Reasons of a backup that is under way. */
-    private static final class Waiting {
+    static final class Waiting {
         static final String RUNNING = "Running";
         static final String PENDING = "Pending";
         static final String SCHEDULED = "Scheduled";
@@ -266,7 +266,7 @@ public final class BackupReport {
             return ready;
         }
         var at = due.get().at();
-        if (at.isEmpty() && ready.reason().equals(Waiting.SCHEDULED)) {
+        if (at.isEmpty() && jobs.stream().allMatch(BackupJob::first)) {
             return Condition.ready(
                     false,
                     "JobNotCreated",
@@ -375,8 +375,7 @@ public final class BackupReport {
                         + ". kubectl describe pod " + pod.name() + " shows the cause")
                 .or(() -> AdmissionProbe.findRefusal(seen, "Pod", job.name())
                         .map(why -> "the API server refuses the pod of the Job " + job.name() + ": " + why
-                                + (cron.isPresent()
-                                        ? ". If you correct the EtcdBackup, also delete this Job, which keeps its settings"
+                                + (cron.isPresent() && !job.first() ? ". If you correct the EtcdBackup, also delete this Job, which keeps its settings"
                                         : "")))
                 .orElse("the Job " + job.name()
                         + " has no pod: a quota or a policy may refuse it, or its ServiceAccount"

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.backup;
 
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
@@ -107,8 +108,13 @@ public final class BackupResources {
         return new V1Job()
                 .metadata(seen.ownedMeta(name)
                         .labels(BackupNames.labels())
-                        .annotations(BackupNames.annotations(seen.meta())))
-                .spec(jobSpec(retention()));
+                        .annotations(jobAnnotations())).spec(jobSpec(retention()));
+    }
+
+    private Map<String, String> jobAnnotations() {
+        var annotations = new TreeMap<>(BackupNames.annotations(seen.meta()));
+        annotations.put(FirstSnapshot.STORE, FirstSnapshot.identifyStore(seen.spec(), source));
+        return annotations;
     }
 
     /** Like {@link #job}, but its pod is never scheduled. */
@@ -176,8 +182,17 @@ public final class BackupResources {
                         .jobTemplate(new V1JobTemplateSpec()
                                 .metadata(new V1ObjectMeta()
                                         .labels(BackupNames.labels())
-                                        .annotations(BackupNames.annotations(seen.meta())))
-                                .spec(jobSpec(retention()))));
+                                        .annotations(jobAnnotations())).spec(jobSpec(retention()))));
+    }
+
+    /** The arguments of the program in the Jobs of a CronJob. */
+    static List<String> readArguments(V1CronJob cronJob) {
+        return Optional.ofNullable(cronJob.getSpec())
+                .map(spec -> spec.getJobTemplate().getSpec())
+                .map(job -> job.getTemplate().getSpec())
+                .flatMap(pod -> Pods.container(new V1Pod().spec(pod), CONTAINER))
+                .map(V1Container::getArgs)
+                .orElse(List.of());
     }
 
     private V1ObjectMeta meta() {

@@ -47,12 +47,6 @@ final class PlainTextGuard {
     }
 
     private static boolean encrypts(V1CronJob cronJob) {
-        return Optional.ofNullable(cronJob.getSpec())
-                .map(spec -> spec.getJobTemplate().getSpec())
-                .map(job -> job.getTemplate().getSpec())
-                .flatMap(pod -> Pods.container(new V1Pod().spec(pod), BackupResources.CONTAINER))
-                .map(V1Container::getArgs)
-                .filter(arguments -> arguments.contains(SnapshotAccess.KEYS_OPTION))
-                .isPresent();
+        return BackupResources.readArguments(cronJob).contains(SnapshotAccess.KEYS_OPTION);
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
  */
 final class RequestedSnapshots {
     /** A Job has tried four times when it fails. The next one begins this long after it began. */
-    private static final Duration RETRY = Duration.ofMinutes(5);
+    static final Duration RETRY = Duration.ofMinutes(5);
 
     private final Observed<BackupSpec, BackupStatus> seen;
     private final SnapshotSource source;

@@ -55,6 +55,7 @@ final class BackupFixture {
     String image = IMAGE;
     Outcome lastOutcome = new Outcome.None();
     private String spec;
+private long generation = 1;
     private @Nullable BackupStatus status;
 
     /** @param spec as a user writes it, with single quotation marks */
@@ -76,7 +77,8 @@ final class BackupFixture {
 
     BackupFixture edited(String json) {
         spec = json;
-        return this;
+generation++;
+return this;
     }
 
     BackupFixture cluster(String clusterSpec) {
@@ -89,7 +91,7 @@ final class BackupFixture {
     }
 
     Observed<BackupSpec, BackupStatus> seen() {
-        var meta = new Meta("ns", "nightly", "uid-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
+        var meta = new Meta("ns", "nightly", "uid-1", "1", generation, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
         return Observed.of(BackupSpec.KIND, new Resource<>(meta, new Gson().fromJson(spec, BackupSpec.class), status))
                 .owned(V1CronJob.class, cronJobs)
                 .owned(V1ServiceAccount.class, List.of())
@@ -112,6 +114,22 @@ final class BackupFixture {
     /** Stores the status of the plan, as the operator does after it. */
     BackupFixture reported() {
         status = plan().status();
+        return this;
+    }
+
+    /** Stores the CronJob of the plan. */
+    V1CronJob applyCronJob() {
+        var cronJob = created(V1CronJob.class).orElseThrow();
+        cronJobs.clear();
+        cronJobs.add(cronJob);
+        return cronJob;
+    }
+
+    /** Lets a schedule verify its first snapshot, whose Job is then deleted. */
+    BackupFixture afterFirstSnapshot() {
+        job("Complete").ended(STORED).applyCronJob();
+        jobs.clear();
+        pods.clear();
         return this;
     }
 

@@ -229,8 +229,7 @@ final class BackupReconcilerTest {
         assertThat(spec.getConcurrencyPolicy()).isEqualTo("Forbid");
         assertThat(container(new V1Job().spec(spec.getJobTemplate().getSpec())).getArgs())
                 .containsSequence("--keep", "7");
-        assertThat(backup.created(V1Job.class)).isEmpty();
-        assertThat(backup.ready()).startsWith("False Scheduled");
+        assertThat(backup.ready()).startsWith("False Running");
     }
 
     @Test

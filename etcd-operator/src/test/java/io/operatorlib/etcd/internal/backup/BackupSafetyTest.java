@@ -109,9 +109,8 @@ final class BackupSafetyTest {
     }
 
     @Test
-    void aNewScheduleIsReadyAndCanBeSuspended() {
-        var backup = new BackupFixture(HOURLY);
-        backup.cronJobs.add(backup.created(V1CronJob.class).orElseThrow());
+    void aScheduleWithASnapshotIsReadyAndCanBeSuspended() {
+var backup = new BackupFixture(HOURLY).afterFirstSnapshot();
         assertThat(backup.ready()).startsWith("True Scheduled");
 
         backup.edited(HOURLY.replace("'keep'", "'suspend':true,'keep'"));
@@ -138,9 +137,8 @@ final class BackupSafetyTest {
 
     @Test
     void aPodThatDoesNotStartIsReportedWithTheClaimThatItNeeds() {
-        var backup = afterOneSnapshot()
-                .waits("ContainerCreating")
-                .edited(HOURLY.replace(BackupFixture.S3, "'volume':{'claimName':'snapshots-larger'}"));
+        var backup = new BackupFixture(HOURLY).afterFirstSnapshot()
+.edited(HOURLY.replace(BackupFixture.S3, "'volume':{'claimName':'snapshots-larger'}")).job("").waits("ContainerCreating");
         backup.age = Duration.ofSeconds(59);
         assertThat(backup.ready()).startsWith("False PodNotRunning").contains("PersistentVolumeClaim snapshots-larger");
     }

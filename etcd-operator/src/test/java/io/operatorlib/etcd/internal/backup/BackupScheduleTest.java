@@ -24,14 +24,7 @@ final class BackupScheduleTest {
     private static final String HOURLY = ONCE.replace("}}", "},'schedule':{'cron':'0 * * * *'}}");
     private static final Duration DUE = Duration.ofMinutes(25);
 
-    private final BackupFixture backup = new BackupFixture(HOURLY);
-
-    private V1CronJob applied() {
-        var cronJob = backup.created(V1CronJob.class).orElseThrow();
-        backup.cronJobs.clear();
-        backup.cronJobs.add(cronJob);
-        return cronJob;
-    }
+    private final BackupFixture backup = new BackupFixture(HOURLY).afterFirstSnapshot();
 
     private String readyAt(Duration age) {
         backup.age = age;
@@ -47,7 +40,7 @@ final class BackupScheduleTest {
     @Test
     void aTimeThatPassesWithoutAJobIsReportedWithinAMinuteAlsoAfterASuccess() {
         backup.job(job("first"), "Complete").ended(BackupFixture.STORED);
-        var cronJob = applied();
+        var cronJob = backup.applyCronJob();
         assertThat(backup.plan().requeueAfter()).contains(DUE.plusSeconds(45 - 20));
         assertThat(readyAt(DUE.plusSeconds(44))).startsWith("True SnapshotStored");
         assertThat(readyAt(DUE.plusSeconds(45)))
@@ -66,7 +59,7 @@ final class BackupScheduleTest {
         assertThat(backup.ready()).startsWith("False JobNotCreated").endsWith("exceeded quota: jobs");
 
         backup.member("db-b", "null");
-        assertThat(applied().getMetadata())
+        assertThat(backup.applyCronJob().getMetadata())
                 .as("another member is no other schedule")
                 .isEqualTo(cronJob.getMetadata());
         assertThat(readyAt(Duration.ofDays(9))).startsWith("False JobNotCreated");
@@ -81,7 +74,7 @@ final class BackupScheduleTest {
     @Test
     void theTimeIsThatOfTheZone() {
         backup.edited(HOURLY.replace("'0 * * * *'", "'0 5 * * *','timeZone':'Europe/Berlin'"));
-        applied();
+        backup.applyCronJob();
         assertThat(readyAt(DUE.plusMinutes(59))).startsWith("True Scheduled");
         assertThat(readyAt(DUE.plusMinutes(61))).startsWith("False JobNotCreated");
     }
@@ -91,11 +84,11 @@ final class BackupScheduleTest {
         for (String before : List.of("'0 0 1 6 *'", "'0 * * * *','suspend':true")) {
             backup.age = Duration.ZERO;
             backup.edited(HOURLY.replace("'0 * * * *'", before));
-            applied();
+            backup.applyCronJob();
             assertThat(readyAt(Duration.ofDays(2))).startsWith("True");
             backup.edited(HOURLY);
             assertThat(backup.ready()).startsWith("True Scheduled");
-            applied();
+            backup.applyCronJob();
             assertThat(backup.ready()).startsWith("True Scheduled");
             assertThat(readyAt(Duration.ofDays(3))).startsWith("False JobNotCreated");
         }
@@ -103,7 +96,7 @@ final class BackupScheduleTest {
 
     @Test
     void timesDuringALongJobAreNotMissed() {
-        var cronJob = applied();
+        var cronJob = backup.applyCronJob();
         backup.job(job("long"), "").ended(BackupFixture.STORED);
         assertThat(readyAt(DUE.plusMinutes(5))).startsWith("True");
         backup.job(job("long"), "Complete");
@@ -115,11 +108,11 @@ final class BackupScheduleTest {
     @Test
     void aDayThatNeverComesIsReportedAndAnExpressionThatOnlyKubernetesKnowsIsLeftToIt() {
         backup.edited(HOURLY.replace("0 * * * *", "0 0 30 2 *"));
-        applied();
+        backup.applyCronJob();
         assertThat(backup.ready()).startsWith("False JobNotCreated").contains("never", "spec.schedule.cron");
 
         backup.edited(HOURLY.replace("0 * * * *", "@every 1h"));
-        applied();
+        backup.applyCronJob();
         assertThat(readyAt(Duration.ofDays(1))).startsWith("True Scheduled");
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.etcd.jetcd.ByteSequence;
 import io.kubernetes.client.openapi.models.V1CronJob;
-import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.DeleteOptions;
@@ -68,13 +67,14 @@ class BackupE2E {
             Await.until("the cluster serves", () -> admin.healthy("example", 1));
             var manifest = BuildOutput.file("etcd-operator/src/test/resources/coreos/backup-periodic.yaml");
             admin.apply(Files.readString(manifest).replace("namespace: default", "namespace: backup-coreos"));
-            
+
             Await.until(
                     "the snapshot is verified",
                     () -> verified(admin, "example"),
                     () -> find(admin, BACKUPS, "example"));
             assertThat(find(admin, CRON_JOBS, "example-backup")).isPresent();
-assertThat(store.objects()).hasSize(2)
+            assertThat(store.objects())
+                    .hasSize(2)
                     .allMatch(path -> path.startsWith("example.backup/backup-coreos/example/"));
             admin.client().delete(BACKUPS, admin.key("example"), DeleteOptions.DEFAULT);
             admin.delete("example");

@@ -35,7 +35,7 @@ class EtcdUpgradeSnapshotTest {
     }
 
     /** It is suspended, so that all its snapshots are those that upgrades have requested. */
-private static void createBackup(TestCluster cluster) {
+    private static void createBackup(TestCluster cluster) {
         cluster.kubernetes().create(BACKUPS, """
                 {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdBackup", "metadata": {"name": "yearly"},
                  "spec": {"cluster": "db", "store": {"type": "S3", "path": "b/etcd"}, "schedule": {"cron": "0 0 31 12 *", "suspend": true}}}""");

@@ -55,7 +55,11 @@ final class RolloutChecks {
                 .isPresent();
         return pod.isPresent()
                 && claim.isPresent()
-                && (!pod.equals(claim) || hasRestored || closesPeerPort(member) || isToRestart(member));
+                && (!pod.equals(claim)
+                        || hasRestored
+                        || closesPeerPort(member)
+                        || canStartEmpty(member)
+                        || isToRestart(member));
     }
 
     /** Tells whether the pod of a member is older than a restart that the user has requested. */
@@ -72,15 +76,21 @@ final class RolloutChecks {
                 .isPresent();
     }
 
-    /** Tells whether the user has asked to repair the peer port, and the pod of a member lacks that repair. */
+    /** Tells whether the pod of a member keeps the flags of its first start, with which it would start on a wiped volume. */
+    private boolean canStartEmpty(String member) {
+        return cluster.get(TestCluster.PODS + "/" + member)
+                .filter(pod -> Json.text(pod, "metadata", "annotations", "etcd.database.coreos.com/join-state")
+                        .isEmpty())
+                .isPresent();
+    }
+
+    /** Tells whether the pod of a member has TLS, and a peer port that applications can use. */
     private boolean closesPeerPort(String member) {
-        return cluster.get(TestCluster.CLUSTERS + "/" + TestCluster.NAME)
-                        .filter(etcd -> Json.text(etcd, "spec", "tls", "peers").equals("MembersOnly"))
-                        .isPresent()
-                && cluster.get(TestCluster.PODS + "/" + member)
-                        .filter(pod -> Json.text(pod, "metadata", "annotations", "etcd.database.coreos.com/peer-port")
-                                .isEmpty())
-                        .isPresent();
+        return cluster.get(TestCluster.PODS + "/" + member)
+                .filter(pod -> pod.toString().contains("--peer-cert-file"))
+                .filter(pod -> Json.text(pod, "metadata", "annotations", "etcd.database.coreos.com/peer-port")
+                        .isEmpty())
+                .isPresent();
     }
 
     /**

@@ -86,7 +86,7 @@ final class Player {
         Files.createDirectories(marker.getParent());
         Files.createFile(marker);
         create("db", ", restoreFrom: {optional: true, " + STORE + "}");
-SCHEDULES.forEach(this::schedule);
+        SCHEDULES.forEach(this::schedule);
         check();
         for (var step : history.steps()) {
             played++;
@@ -210,13 +210,13 @@ SCHEDULES.forEach(this::schedule);
     }
 
     /** A schedule takes its first snapshot at once. */
-private void schedule(String name) {
+    private void schedule(String name) {
         site.apply(
                 "EtcdBackup",
                 name,
                 "cluster: db, " + STORE + ", schedule: {cron: '0 0 29 2 *', keep: " + Expected.KEEP + "}");
-expected.stored(site.awaitSnapshot(name, ""), name, expected.life(), expected.keys, Expected.KEEP);
-}
+        expected.stored(site.awaitSnapshot(name, ""), name, expected.life(), expected.keys, Expected.KEEP);
+    }
 
     private void scheduled(String backup, String job) {
         String before = site.lastSnapshot(backup);

@@ -136,9 +136,8 @@ public final class BackupReconciler {
                 : Optional.of("the cluster " + source.name() + " is hibernated").filter(any -> source.hibernated());
         var first = new FirstSnapshot(
                 seen, source, jobs.stream().filter(job -> !job.trial()).toList());
-        var plan = report(first.jobsOfStore(), Optional.of(cron))
-                .plan(suspended)
-                .and(RebuildCheck.plan(seen, source));
+        var plan =
+                report(first.jobsOfStore(), Optional.of(cron)).plan(suspended).and(RebuildCheck.plan(seen, source));
         for (var job : jobs) {
             plan = job.trial() && !job.terminating() ? plan.delete(job.named()) : plan;
         }

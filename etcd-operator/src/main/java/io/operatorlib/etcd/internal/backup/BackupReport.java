@@ -375,7 +375,8 @@ public final class BackupReport {
                         + ". kubectl describe pod " + pod.name() + " shows the cause")
                 .or(() -> AdmissionProbe.findRefusal(seen, "Pod", job.name())
                         .map(why -> "the API server refuses the pod of the Job " + job.name() + ": " + why
-                                + (cron.isPresent() && !job.first() ? ". If you correct the EtcdBackup, also delete this Job, which keeps its settings"
+                                + (cron.isPresent() && !job.first()
+                                        ? ". If you correct the EtcdBackup, also delete this Job, which keeps its settings"
                                         : "")))
                 .orElse("the Job " + job.name()
                         + " has no pod: a quota or a policy may refuse it, or its ServiceAccount"

@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.backup;
 
-import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
@@ -11,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1JobTemplateSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSchedulingGate;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
@@ -106,9 +106,8 @@ public final class BackupResources {
 
     V1Job job(String name) {
         return new V1Job()
-                .metadata(seen.ownedMeta(name)
-                        .labels(BackupNames.labels())
-                        .annotations(jobAnnotations())).spec(jobSpec(retention()));
+                .metadata(seen.ownedMeta(name).labels(BackupNames.labels()).annotations(jobAnnotations()))
+                .spec(jobSpec(retention()));
     }
 
     private Map<String, String> jobAnnotations() {
@@ -182,7 +181,8 @@ public final class BackupResources {
                         .jobTemplate(new V1JobTemplateSpec()
                                 .metadata(new V1ObjectMeta()
                                         .labels(BackupNames.labels())
-                                        .annotations(jobAnnotations())).spec(jobSpec(retention()))));
+                                        .annotations(jobAnnotations()))
+                                .spec(jobSpec(retention()))));
     }
 
     /** The arguments of the program in the Jobs of a CronJob. */

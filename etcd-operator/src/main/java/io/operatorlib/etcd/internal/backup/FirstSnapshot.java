@@ -69,7 +69,8 @@ final class FirstSnapshot {
         }
         return seen.owned(V1CronJob.class).stream()
                 .findFirst()
-                .map(cronJob -> BackupNames.map(Objects.requireNonNull(cronJob.getMetadata()).getAnnotations())
+                .map(cronJob -> BackupNames.map(
+                                Objects.requireNonNull(cronJob.getMetadata()).getAnnotations())
                         .getOrDefault(VERIFIED_STORE, hasStoredWithoutNote(cronJob) ? store : NONE))
                 .orElse(NONE);
     }
@@ -88,7 +89,9 @@ final class FirstSnapshot {
     }
 
     private Optional<BackupStatus.Snapshot> findSnapshot(BackupJob job) {
-        return new BackupReport(seen, List.of(job), Optional.empty()).findSnapshots(job).findFirst();
+        return new BackupReport(seen, List.of(job), Optional.empty())
+                .findSnapshots(job)
+                .findFirst();
     }
 
     /** The Jobs that tell whether the present store works. Those of earlier releases note no store. */
@@ -105,7 +108,8 @@ final class FirstSnapshot {
 
     /** Adds the steps for the first snapshot to the plan of a schedule, and makes it not ready while that snapshot is missing. */
     Plan<BackupStatus> addTo(Plan<BackupStatus> before, BackupResources resources, boolean suspended) {
-        boolean needed = !verifiedStore.equals(store) && !suspended && !seen.spec().isContinuous();
+        boolean needed =
+                !verifiedStore.equals(store) && !suspended && !seen.spec().isContinuous();
         var plan = before;
         for (var job : jobs) {
             plan = job.first() && !job.terminating() && isObsolete(job, needed) ? plan.delete(job.named()) : plan;
@@ -147,7 +151,8 @@ final class FirstSnapshot {
                 .filter(job -> readAttempt(job) > 0)
                 .max(Comparator.comparingInt(this::readAttempt))
                 .map(last -> repeat(plan, resources, last))
-                .orElseGet(() -> reportRunning(plan, "the first snapshot begins").create(render(resources, 1)));
+                .orElseGet(
+                        () -> reportRunning(plan, "the first snapshot begins").create(render(resources, 1)));
     }
 
     /** No edit tells that a bucket was created or a Secret corrected, so a Job without a verified snapshot gets a successor. */
@@ -159,8 +164,11 @@ final class FirstSnapshot {
                         before,
                         "NotVerified",
                         snapshot.key() + " is stored, but not verified: " + snapshot.verification()
-                                + (givesUp ? ". To try again before the next scheduled time, delete the Job " + last.name() : "")))
-                .orElseGet(() -> reportRunning(before, "the Job " + last.name() + " has left no snapshot that is known"));
+                                + (givesUp
+                                        ? ". To try again before the next scheduled time, delete the Job " + last.name()
+                                        : "")))
+                .orElseGet(
+                        () -> reportRunning(before, "the Job " + last.name() + " has left no snapshot that is known"));
         if (givesUp) {
             return plan;
         }

@@ -1,12 +1,9 @@
 package io.operatorlib.etcd.internal.backup;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1CronJob;
-import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.Pods;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import java.util.Optional;
 

@@ -1,7 +1,5 @@
 package io.operatorlib.etcd.internal.security;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonObject;
 import io.operatorlib.Condition;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
@@ -153,8 +151,7 @@ public final class EncryptionReport {
                 .map(MemberTemplate::tls)
                 .filter(MemberTls::asksForCertificates)
                 .isPresent();
-        return (ofClients || !declared.asksForCertificates())
-                && (PeerPort.isRestricted(pod.annotations()) || !declared.restrictsPeers());
+        return (ofClients || !declared.asksForCertificates()) && PeerPort.isRestricted(pod.annotations());
     }
 
     private String flaws(Effect effect) {
@@ -192,7 +189,8 @@ public final class EncryptionReport {
         if (!open.isEmpty()) {
             return reportUnrestricted(
                     "ClientCertificatesAccepted",
-                    "the peer port of " + open + " accepts the certificates of applications" + RISK + repair());
+                    "the peer port of " + open + " accepts the certificates of applications" + RISK
+                            + "This ends with the change of the members");
         }
         if (ClusterTls.isPending(view.seen())) {
             return Optional.of(Condition.unknown(PEERS_RESTRICTED, "NotRead", ClusterTls.NOT_READ));
@@ -206,20 +204,6 @@ public final class EncryptionReport {
 
     private static Optional<Condition> reportUnrestricted(String reason, String message) {
         return Optional.of(Condition.of(PEERS_RESTRICTED, false, reason, message));
-    }
-
-    private String repair() {
-        var declared = view.spec().tls();
-        if (declared == null || declared.restrictsPeers()) {
-            return "This ends with the change of the members";
-        }
-        // the settings of a manifest for the CoreOS operator end as soon as there is a spec.tls
-        var settings = declared.equals(TlsSpec.ofLegacy(view.spec().legacy()))
-                ? new Gson().toJsonTree(declared).getAsJsonObject()
-                : new JsonObject();
-        settings.addProperty("peers", "MembersOnly");
-        return "To change one member after the other: kubectl -n " + view.meta().namespace() + " patch etcdcluster "
-                + view.meta().name() + " --type=merge -p '{\"spec\":{\"tls\":" + settings + "}}'";
     }
 
     private static String describeExpiry(Instant end) {

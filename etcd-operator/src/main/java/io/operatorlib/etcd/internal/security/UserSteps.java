@@ -8,10 +8,12 @@ import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
 import io.operatorlib.etcd.internal.cluster.secrets.Passwords;
+import io.operatorlib.etcd.internal.cluster.secrets.TokenKey;
 import io.operatorlib.etcd.internal.cluster.spec.AuthSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -124,6 +126,16 @@ public record UserSteps(State state, Plan<ClusterStatus> plan, Optional<String> 
                     ? report(State.WAITING, "waiting for TLS, which protects the passwords, before " + summary, plan)
                     : change(view, summary, plan.run(new ChangeUsers(summary)).event("UsersChanged", summary));
         }
+        String root =
+                passwords.bySecret().get(Objects.requireNonNull(view.spec().userSecret()));
+        var keySteps =
+                root == null || view.spec().isPaused() ? plan : TokenKey.followRootPassword(plan, view.seen(), root);
+        var settled = reportSettled(auth, passwords, found);
+        return new UserSteps(settled.state, settled.plan.and(keySteps), settled.gap);
+    }
+
+    /** Nothing is left to change in etcd. */
+    private static UserSteps reportSettled(AuthSpec auth, Passwords passwords, EtcdAuth.State found) {
         if (!passwords.problems().isEmpty()) {
             // a user that exists keeps its password
             boolean inForce = found.enabled() == auth.enabled()
@@ -138,7 +150,8 @@ public record UserSteps(State state, Plan<ClusterStatus> plan, Optional<String> 
                 ? Condition.of(CONDITION, true, "UsersRequired", "clients need a user, and the users match the spec")
                 : Condition.of(
                         CONDITION, false, "AnonymousAccepted", "the users match the spec, and clients need none");
-        return new UserSteps(State.MATCHING, plan.condition(condition), Optional.empty());
+        return new UserSteps(
+                State.MATCHING, Plan.<ClusterStatus>withoutStatus().condition(condition), Optional.empty());
     }
 
     private static UserSteps change(ClusterView view, String what, Plan<ClusterStatus> steps) {

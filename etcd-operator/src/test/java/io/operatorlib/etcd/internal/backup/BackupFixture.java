@@ -55,7 +55,7 @@ final class BackupFixture {
     String image = IMAGE;
     Outcome lastOutcome = new Outcome.None();
     private String spec;
-private long generation = 1;
+    private long generation = 1;
     private @Nullable BackupStatus status;
 
     /** @param spec as a user writes it, with single quotation marks */
@@ -77,8 +77,8 @@ private long generation = 1;
 
     BackupFixture edited(String json) {
         spec = json;
-generation++;
-return this;
+        generation++;
+        return this;
     }
 
     BackupFixture cluster(String clusterSpec) {
@@ -91,7 +91,8 @@ return this;
     }
 
     Observed<BackupSpec, BackupStatus> seen() {
-        var meta = new Meta("ns", "nightly", "uid-1", "1", generation, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
+        var meta = new Meta(
+                "ns", "nightly", "uid-1", "1", generation, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
         return Observed.of(BackupSpec.KIND, new Resource<>(meta, new Gson().fromJson(spec, BackupSpec.class), status))
                 .owned(V1CronJob.class, cronJobs)
                 .owned(V1ServiceAccount.class, List.of())

@@ -110,7 +110,7 @@ final class BackupSafetyTest {
 
     @Test
     void aScheduleWithASnapshotIsReadyAndCanBeSuspended() {
-var backup = new BackupFixture(HOURLY).afterFirstSnapshot();
+        var backup = new BackupFixture(HOURLY).afterFirstSnapshot();
         assertThat(backup.ready()).startsWith("True Scheduled");
 
         backup.edited(HOURLY.replace("'keep'", "'suspend':true,'keep'"));
@@ -137,8 +137,11 @@ var backup = new BackupFixture(HOURLY).afterFirstSnapshot();
 
     @Test
     void aPodThatDoesNotStartIsReportedWithTheClaimThatItNeeds() {
-        var backup = new BackupFixture(HOURLY).afterFirstSnapshot()
-.edited(HOURLY.replace(BackupFixture.S3, "'volume':{'claimName':'snapshots-larger'}")).job("").waits("ContainerCreating");
+        var backup = new BackupFixture(HOURLY)
+                .afterFirstSnapshot()
+                .edited(HOURLY.replace(BackupFixture.S3, "'volume':{'claimName':'snapshots-larger'}"))
+                .job("")
+                .waits("ContainerCreating");
         backup.age = Duration.ofSeconds(59);
         assertThat(backup.ready()).startsWith("False PodNotRunning").contains("PersistentVolumeClaim snapshots-larger");
     }

@@ -21,7 +21,9 @@ final class FirstSnapshotTest {
     private final BackupFixture backup = new BackupFixture(YEARLY);
 
     private List<Planned> deletions() {
-        return Planned.steps(backup.plan()).stream().filter(Planned.Delete.class::isInstance).toList();
+        return Planned.steps(backup.plan()).stream()
+                .filter(Planned.Delete.class::isInstance)
+                .toList();
     }
 
     @Test
@@ -30,10 +32,13 @@ final class FirstSnapshotTest {
         assertThat(backup.ready()).startsWith("False Running");
         var job = backup.created();
 
-        assertThat(backup.job(job, "").ready()).startsWith("False Running").contains(job.getMetadata().getName());
+        assertThat(backup.job(job, "").ready())
+                .startsWith("False Running")
+                .contains(job.getMetadata().getName());
         assertThat(backup.created(V1Job.class)).isEmpty();
 
-        assertThat(backup.job(job, "Complete").ended(BackupFixture.STORED).ready()).startsWith("True SnapshotStored");
+        assertThat(backup.job(job, "Complete").ended(BackupFixture.STORED).ready())
+                .startsWith("True SnapshotStored");
         assertThat(backup.created(V1Job.class)).isEmpty();
         assertThat(deletions()).isEmpty();
     }
@@ -60,7 +65,10 @@ final class FirstSnapshotTest {
         assertThat(deletions()).isEmpty();
 
         assertThat(backup.job(second, "Complete").ready()).startsWith("True SnapshotStored");
-        assertThat(deletions()).singleElement().asString().contains(backup.jobs.get(0).name());
+        assertThat(deletions())
+                .singleElement()
+                .asString()
+                .contains(backup.jobs.get(0).name());
     }
 
     @Test
@@ -72,7 +80,8 @@ final class FirstSnapshotTest {
         }
 
         assertThat(backup.created(V1Job.class)).isEmpty();
-        assertThat(backup.ready()).endsWith("delete the Job " + backup.jobs.get(2).name());
+        assertThat(backup.ready())
+                .endsWith("delete the Job " + backup.jobs.get(2).name());
     }
 
     @Test
@@ -93,13 +102,17 @@ final class FirstSnapshotTest {
         var hanging = backup.created();
         backup.job(hanging, "").edited(YEARLY.replace("'schedule'", "'serviceAccountName':'uploader','schedule'"));
 
-        assertThat(deletions()).singleElement().asString().contains(hanging.getMetadata().getName());
+        assertThat(deletions())
+                .singleElement()
+                .asString()
+                .contains(hanging.getMetadata().getName());
         assertThat(backup.created().toString()).contains("serviceAccountName: uploader");
     }
 
     @Test
     void theSnapshotWaitsForVotingMembersAndForTheEndOfASuspension() {
-        assertThat(new BackupFixture(YEARLY.replace("'cron'", "'suspend':true,'cron'")).created(V1Job.class)).isEmpty();
+        assertThat(new BackupFixture(YEARLY.replace("'cron'", "'suspend':true,'cron'")).created(V1Job.class))
+                .isEmpty();
 
         backup.members.clear();
         backup.applyCronJob();
@@ -113,7 +126,8 @@ final class FirstSnapshotTest {
         cronJob.getMetadata().getAnnotations().keySet().removeIf(key -> key.endsWith("/verified-store"));
         assertThat(backup.created(V1Job.class)).isPresent();
 
-        cronJob.status(new V1CronJobStatus().lastSuccessfulTime(backup.seen().now().atOffset(ZoneOffset.UTC)));
+        cronJob.status(
+                new V1CronJobStatus().lastSuccessfulTime(backup.seen().now().atOffset(ZoneOffset.UTC)));
         assertThat(backup.created(V1Job.class)).isEmpty();
         assertThat(backup.ready()).startsWith("True");
 

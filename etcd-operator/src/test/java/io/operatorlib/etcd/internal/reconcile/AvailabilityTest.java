@@ -181,7 +181,7 @@ final class AvailabilityTest {
         var cluster = onOneOfTwoNodes(PERSISTENT);
         assertThat(cluster.steps()).singleElement().asString().contains("relocation");
         cluster.pods.values().forEach(pod -> pod.getMetadata().getAnnotations().remove(Annotations.JOIN_STATE));
-        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.steps().toString()).doesNotContain("relocation");
         assertThat(cluster.message("FaultTolerant")).contains("on the node node", "delete one of these pods");
     }
 

@@ -17,6 +17,8 @@ import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.coreos.conversion.ClusterConversion;
@@ -37,6 +39,7 @@ import io.operatorlib.testing.apiserver.Caller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -53,6 +56,8 @@ final class StoredObjectsTest {
 
     /** Each round stores one annotation that an earlier release did not have. */
     private static final int ROUNDS = 6;
+
+    private static final String AT_REST = "all . members serve|spec.authentication: .* the users are not in the file";
 
     private static final String DURING_UNDO = "0.2.0/restored-and-undone.yaml.gz";
 
@@ -239,6 +244,7 @@ final class StoredObjectsTest {
                 .toList();
         assertThat(running).isNotEmpty();
         for (JsonObject cluster : running) {
+            replaceExposedPods(stored, cluster);
             for (int round = 0; round < ROUNDS; round++) {
                 for (Planned step : changes(clusters, stored.observeServing(clusters, cluster))) {
                     if (step instanceof Planned.Create create && create.object() instanceof V1Secret secret) {
@@ -254,13 +260,37 @@ final class StoredObjectsTest {
             }
             assertThat(changes(clusters, stored.observeServing(clusters, cluster)))
                     .isEmpty();
-            String atRest = "all . members serve|spec.authentication: .* the users are not in the file";
-            assertThat(readiness(stored, cluster)).matches(atRest);
+
+            assertThat(readiness(stored, cluster)).matches(AT_REST);
 
             // nothing holds a restart back: an edit causes one
             Json.object(cluster, "spec").add("resources", Json.parse("{requests: {cpu: 321m}}"));
-            assertThat(readiness(stored, cluster)).doesNotMatch(atRest);
+            assertThat(readiness(stored, cluster)).doesNotMatch(AT_REST);
         }
+    }
+
+    /** The operator rolls the pods that let applications use their peer port, or could start empty. This stands in for that rollout. */
+    private void replaceExposedPods(StoredObjects stored, JsonObject cluster) {
+        var repairs = new ArrayList<Runnable>();
+        for (JsonObject pod : stored.ofKind("Pod")) {
+            if (!Json.text(pod, "metadata", "labels", Labels.CLUSTER)
+                            .equals(Json.key(cluster).name())
+                    || !Json.text(pod, "metadata", "labels", Labels.APP).equals("etcd")) {
+                continue;
+            }
+            JsonObject annotations = Json.object(pod, "metadata", "annotations");
+            String spec = Json.object(pod, "spec").toString();
+            if (spec.contains("--peer-cert-file") && !annotations.has(Annotations.PEER_PORT)) {
+                repairs.add(() -> annotations.addProperty(Annotations.PEER_PORT, "members-only"));
+            }
+            if (spec.contains("persistentVolumeClaim") && !annotations.has(Annotations.JOIN_STATE)) {
+                repairs.add(() -> annotations.addProperty(Annotations.JOIN_STATE, "existing"));
+            }
+        }
+        if (!repairs.isEmpty()) {
+            assertThat(readiness(stored, cluster)).doesNotMatch(AT_REST);
+        }
+        repairs.forEach(Runnable::run);
     }
 
     private String readiness(StoredObjects stored, JsonObject cluster) {

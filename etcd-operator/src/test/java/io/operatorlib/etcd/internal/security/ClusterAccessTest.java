@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.Meta;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.Planned;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.CertificateNames;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
@@ -32,21 +33,45 @@ final class ClusterAccessTest {
     }
 
     @Test
-    void anUpgradeOfTheOperatorRestartsNoMemberAndNamesTheEditThatClosesThePeerPort() {
+    void anUpgradeOfTheOperatorRollsTheMembersWhosePeerPortIsOpen() {
         var issued = fromAnEarlierRelease();
         String application = issued.file("db-client", "tls.crt");
         issued.reconcile();
 
-        assertThat(issued.cluster.steps()).isEmpty();
-        assertThat(issued.cluster.reason("Ready")).isEqualTo("True AllServing");
+        assertThat(issued.cluster.reason("Ready")).isEqualTo("False RollingOut");
         assertThat(issued.cluster.reason("PeersRestricted")).isEqualTo("False ClientCertificatesAccepted");
-        assertThat(issued.cluster.message("PeersRestricted"))
-                .contains("db-a, db-b, db-c", "-p '{\"spec\":{\"tls\":{\"peers\":\"MembersOnly\"}}}'");
+        assertThat(issued.cluster.message("PeersRestricted")).contains("db-a, db-b, db-c", "the change of the members");
         assertThat(issued.file("db-client", "tls.crt")).isEqualTo(application);
         assertThat(issued.certificate("db-client", "gateway").commonName()).isEmpty();
+    }
 
-        issued.cluster.edited(IssuedCluster.spec(tls(",'peers':'MembersOnly'")));
-        assertThat(issued.cluster.reason("Ready")).isEqualTo("False RollingOut");
+    @Test
+    void aPodThatCouldStartEmptyOnAWipedVolumeIsRolled() {
+        var cluster = withFixedJoinFlags("'persistent':{'size':'1Gi'}");
+
+        assertThat(cluster.reason("Ready")).isEqualTo("False RollingOut");
+        assertThat(cluster.steps())
+                .as("a rollout begins with a dry run of the new pod")
+                .containsExactly("try db-b");
+    }
+
+    @Test
+    void theSamePodStaysIfItHasNoVolume() {
+        var cluster = withFixedJoinFlags("");
+
+        assertThat(cluster.steps()).isEmpty();
+        assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
+    }
+
+    private static ClusterFixture withFixedJoinFlags(String storage) {
+        var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','storage':{" + storage + "}}")
+                .formed()
+                .known();
+        Objects.requireNonNull(cluster.pods.get("db-b"))
+                .getMetadata()
+                .getAnnotations()
+                .remove(Annotations.JOIN_STATE);
+        return cluster;
     }
 
     @Test

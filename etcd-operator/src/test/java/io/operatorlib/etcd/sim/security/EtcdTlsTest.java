@@ -79,7 +79,7 @@ class EtcdTlsTest {
     @ParameterizedTest
     @MethodSource("onVolumes")
     @Sampled
-    void oneEditGivesNewPodsToTheMembersWhosePeerPortIsOpenAndToNoOthers(boolean persistent) {
+    void theMembersWhosePeerPortIsOpenGetNewPodsAndNoOthersDo(boolean persistent) {
         play(persistent, REQUIRED, cluster -> {
             String path = "/api/v1/namespaces/default/pods";
             var before = cluster.kubernetes().list(path);
@@ -89,13 +89,33 @@ class EtcdTlsTest {
                                 path + "/" + TestCluster.name(pod),
                                 "{\"metadata\":{\"annotations\":{\"" + Annotations.PEER_PORT + "\":null}}}");
             }
-            cluster.editSpec("tls", "{\"peers\": \"MembersOnly\"}");
             cluster.isChanged(Annotations.PEER_PORT);
 
             assertThat(cluster.kubernetes().list(path))
                     .map(pod -> Json.text(pod, "metadata", "uid"))
                     .filteredOn(uid -> before.toString().contains(uid))
                     .containsExactly(Json.text(before.get(2), "metadata", "uid"));
+        });
+    }
+
+    @Test
+    void theMembersThatCouldStartEmptyGetNewPodsOnTheirVolumesAndNoOthersDo() {
+        play(true, REQUIRED, cluster -> {
+            var before = cluster.kubernetes().list(TestCluster.PODS);
+            cluster.kubernetes()
+                    .patch(
+                            TestCluster.PODS + "/" + TestCluster.name(before.get(0)),
+                            "{\"metadata\":{\"annotations\":{\"" + Annotations.JOIN_STATE + "\":null}}}");
+            cluster.isChanged("\"" + Annotations.JOIN_STATE + "\":");
+
+            var after = cluster.kubernetes().list(TestCluster.PODS);
+            assertThat(after)
+                    .map(TestCluster::name)
+                    .isEqualTo(before.stream().map(TestCluster::name).toList());
+            assertThat(after)
+                    .map(Json::uid)
+                    .doesNotContain(Json.uid(before.get(0)))
+                    .contains(Json.uid(before.get(1)), Json.uid(before.get(2)));
         });
     }
 

@@ -63,6 +63,28 @@ class SignedTokensTest {
                 .isEqualTo(first);
     }
 
+    @Test
+    void aNewPasswordOfRootReplacesTheKeyAndThatOfAnotherUserDoesNot() {
+        EtcdUsersTest.password(cluster, "root", "r1");
+        EtcdUsersTest.password(cluster, "shop", "s1");
+        cluster.editSpec("userSecret", "\"root\"");
+        cluster.editSpec(
+                "authentication", "{\"enabled\": true, \"users\": [{\"name\": \"shop\", \"secret\": \"shop\"}]}");
+        cluster.editSpec("options", "{\"signedTokens\": true}");
+        cluster.create(3);
+        cluster.eventually(TestCluster.CONVERGED, "there are pods", () -> pods().size() == 3);
+        String first = fingerprints().get(0);
+        EtcdUsersTest.accepts(cluster, "root", "r1");
+
+        EtcdUsersTest.password(cluster, "shop", "s2");
+        EtcdUsersTest.accepts(cluster, "shop", "s2");
+        assertThat(awaitKeyOtherThan("")).isEqualTo(first);
+
+        EtcdUsersTest.password(cluster, "root", "r2");
+        assertThat(awaitKeyOtherThan(first)).isNotEmpty();
+        EtcdUsersTest.accepts(cluster, "root", "r2");
+    }
+
     private String awaitKeyOtherThan(String former) {
         cluster.eventually(
                 Duration.ofMinutes(15),

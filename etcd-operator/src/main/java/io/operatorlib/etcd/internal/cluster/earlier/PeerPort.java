@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.cluster.earlier;
 
 import io.operatorlib.Observed;
+import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.secrets.ClusterTls;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -8,7 +9,7 @@ import java.util.Map;
 
 /**
  * The repair of members whose peer port accepts the certificates of applications. Every new pod has it, whatever its template is,
- * and works beside the old ones. So it is no part of the template, and an upgrade of the operator makes no member outdated.
+ * and works beside the old ones. So it is no part of the template, and only the pods that lack it are replaced.
  */
 public final class PeerPort {
     private PeerPort() {}
@@ -18,10 +19,10 @@ public final class PeerPort {
         return annotations.containsKey(Annotations.PEER_PORT);
     }
 
-    /** Tells whether the user has asked to change the pod with these annotations, and a new one could start. */
-    public static boolean needsNewPod(Observed<ClusterSpec, ?> seen, Map<String, String> annotations) {
-        var tls = seen.spec().tls();
-        if (tls == null || !tls.restrictsPeers() || isRestricted(annotations)) {
+    /** Tells whether the pod with this template and these annotations lacks the repair, and a new one could start. */
+    public static boolean needsNewPod(
+            Observed<ClusterSpec, ?> seen, MemberTemplate template, Map<String, String> annotations) {
+        if (template.tls() == null || isRestricted(annotations)) {
             return false;
         }
         var secrets = ClusterTls.of(seen);

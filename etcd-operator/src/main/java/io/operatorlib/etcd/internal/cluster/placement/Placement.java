@@ -35,7 +35,7 @@ public final class Placement {
      * @param members that run there
      */
     public record Crowd(boolean zone, String name, List<PodView> members) {
-        /** Pods of earlier releases stay, so that an upgrade of the operator replaces no member. */
+        /** Pods of earlier releases stay, so that an upgrade of the operator moves no member by itself. */
         public List<PodView> movable() {
             return members.stream().filter(JoinFlags::areIn).toList();
         }

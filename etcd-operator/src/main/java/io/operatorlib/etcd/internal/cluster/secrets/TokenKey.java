@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.cluster.secrets;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
+import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -22,6 +23,9 @@ public final class TokenKey {
 
     /** By this entry, all releases know that the Secret is no certificate of a former member, and leave it alone. */
     public static final String ENTRY = "password";
+
+    /** On the Secret: the hash of the password that {@code root} had when the key came into use. */
+    private static final String ROOT_PASSWORD = EtcdCluster.GROUP + "/root-password-hash";
 
     /** More than the 256 bits that HS256 needs. */
     private static final int LENGTH = 64;
@@ -46,6 +50,32 @@ public final class TokenKey {
         return Optional.of("the key for signed tokens is being created")
                 .filter(any ->
                         seen.spec().signsTokens() && findFingerprint(seen).isEmpty());
+    }
+
+    /**
+     * Deletes the key once {@code root} has another password, because an old token of that user could still administer etcd. The next
+     * reconcile creates another key.
+     *
+     * @param password the one that etcd already demands, so that the former one gets no token of the new key
+     */
+    public static <S> Plan<S> followRootPassword(Plan<S> plan, Observed<?, ?> seen, String password) {
+        var key = IssuedSecret.find(seen, SecretNames.tokenKey(seen.meta()))
+                .filter(secret -> !secret.password().isEmpty() && !secret.meta().deleting());
+        if (key.isEmpty()) {
+            return plan;
+        }
+        String hash = IssuedSecret.digest(key.get().password() + password);
+        String noted = key.get().meta().annotations().get(ROOT_PASSWORD);
+        if (noted == null) {
+            return plan.patch(
+                    key.get().named(), Map.of("metadata", Map.of("annotations", Map.of(ROOT_PASSWORD, hash))));
+        }
+        return noted.equals(hash)
+                ? plan
+                : plan.delete(key.get().named())
+                        .event(
+                                "TokenKeyReplaced",
+                                "root has a new password, so the members restart with a new key for signed tokens");
     }
 
     /** Tells whether a pod that signs tokens was created before the present key. */

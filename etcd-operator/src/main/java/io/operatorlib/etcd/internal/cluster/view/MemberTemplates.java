@@ -12,6 +12,7 @@ import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.TerminatingClaims;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
+import io.operatorlib.etcd.internal.cluster.pods.JoinFlags;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutGate;
@@ -133,12 +134,19 @@ final class MemberTemplates {
                                 && (persistent || mayShareNodes(template.schedule())))
                         || pod.filter(this::needsRemount).isPresent()
                         || pod.filter(known -> requested.restarted().contains(known.uid())
-                                        || (template.signsTokens()
-                                                && TokenKey.hasChangedFor(seen, known.annotations())))
+                                        || (template.signsTokens() && TokenKey.hasChangedFor(seen, known.annotations()))
+                                        || isExposed(known, template))
                                 .filter(any -> persistent || grows)
-                                .isPresent()
-                        || pod.filter(known -> PeerPort.needsNewPod(seen, known.annotations()))
                                 .isPresent());
+    }
+
+    /**
+     * Tells whether a pod of an earlier release lets applications use its peer port, or would start empty on a wiped volume. These are
+     * the only pods that an upgrade of the operator replaces.
+     */
+    private boolean isExposed(PodView pod, MemberTemplate template) {
+        return PeerPort.needsNewPod(seen, template, pod.annotations())
+                || (template.persistent() != null && !JoinFlags.areIn(pod));
     }
 
     private boolean needsRemount(PodView pod) {

@@ -4,6 +4,5 @@ metadata:
   name: db
 spec:
   instances: 3
-  synchronous: true
   storage:
     size: 8Gi

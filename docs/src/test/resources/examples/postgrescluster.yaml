@@ -7,6 +7,7 @@ spec:
   image: registry.example.com/postgres-instance:16
   storage:
     size: 8Gi
+    storageClassName: fast
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 2Gi}
@@ -20,3 +21,14 @@ spec:
     leaseSeconds: 15
     maximumLagBytes: 16777216
   paused: false
+---
+# for a test: the data is lost with the pods, and a failover can lose commits
+apiVersion: postgres.operatorlib.io/v1beta1
+kind: PostgresCluster
+metadata:
+  name: scratch
+spec:
+  instances: 2
+  storage:
+    emptyDir: {}
+  synchronous: false

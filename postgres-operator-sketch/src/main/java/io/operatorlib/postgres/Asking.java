@@ -10,7 +10,8 @@ public interface Asking {
      *
      * @param addresses of the pods, by instance
      * @param revision of the latest designation: an instance that has an older one reads it at once
+     * @param token signs the requests. A reply without its signature is ignored
      */
-    Instances ask(SortedMap<String, String> addresses, long revision) throws InterruptedException;
+    Instances ask(SortedMap<String, String> addresses, long revision, String token) throws InterruptedException;
     // endregion
 }

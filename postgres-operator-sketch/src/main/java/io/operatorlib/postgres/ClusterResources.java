@@ -20,13 +20,16 @@ final class ClusterResources {
     /** The ClusterRole of instance managers. The operator's install manifest contains it. */
     static final String INSTANCE_ROLE = "postgres-instance";
 
+    /** The key of the token with which the operator and the agents sign their messages. */
     static final String TOKEN_KEY = "agent-token";
+
+    static final String SUPERUSER_KEY = "superuser";
 
     private ClusterResources() {}
 
     /** Plans the objects of a new cluster. Its first pod needs them, so a failure stops the plan. */
-    static Plan<PostgresStatus> applyAll(Observed<?, ?> seen, boolean withToken) {
-        var plan = Plan.<PostgresStatus>withoutStatus().generate(secret(seen, withToken));
+    static Plan<PostgresStatus> applyAll(Observed<ClusterSpec, ?> seen) {
+        var plan = Plan.<PostgresStatus>withoutStatus().generate(secret(seen));
         for (var object : objects(seen)) {
             plan = plan.apply(object);
         }
@@ -34,8 +37,8 @@ final class ClusterResources {
     }
 
     /** Plans the objects of a running cluster. A lost Secret or a refused Service is reported, and stops nothing else. */
-    static Plan<PostgresStatus> applyIndependently(Observed<?, ?> seen, Plan<PostgresStatus> plan, boolean withToken) {
-        plan = plan.independently(part -> part.generate(secret(seen, withToken)));
+    static Plan<PostgresStatus> applyIndependently(Observed<ClusterSpec, ?> seen, Plan<PostgresStatus> plan) {
+        plan = plan.independently(part -> part.generate(secret(seen)));
         for (var object : objects(seen)) {
             plan = plan.independently(part -> part.apply(object));
         }
@@ -64,7 +67,7 @@ final class ClusterResources {
     }
 
     /** The Lease of the primary. The operator creates it, so that the cluster owns it, and it is deleted with the cluster. */
-    private static V1Lease lease(Observed<?, ?> seen) {
+    static V1Lease lease(Observed<?, ?> seen) {
         return new V1Lease()
                 .metadata(meta(seen, PostgresCluster.lease(seen.meta().name())));
     }
@@ -73,20 +76,37 @@ final class ClusterResources {
         return cluster + "-passwords";
     }
 
-    static GeneratedSecret secret(Observed<?, ?> seen, boolean withToken) {
-        var passwords = GeneratedSecret.of(new V1Secret()
+    /** The data needs the passwords, so the Secret outlives the cluster if there are volumes. */
+    static GeneratedSecret secret(Observed<ClusterSpec, ?> seen) {
+        var secret = GeneratedSecret.of(new V1Secret()
                         .metadata(meta(seen, secretName(seen.meta().name()))))
-                .password("superuser")
-                .password("replication");
-        return withToken ? passwords.password(TOKEN_KEY) : passwords;
+                .password(SUPERUSER_KEY)
+                .password("replication")
+                .password(TOKEN_KEY);
+        return Claims.chooseStorage(seen).isPresent() ? secret.retained() : secret;
     }
 
-    /** The token with which the operator and the agents sign their messages; empty if the Secret has none. */
-    static Optional<String> token(Observed<?, ?> seen) {
-        return seen.owned(V1Secret.class, secretName(seen.meta().name()))
+    /** A value of the cluster's Secret; empty if it is missing. */
+    static Optional<String> readSecret(Observed<?, ?> seen, String key) {
+        return findSecret(seen)
                 .map(V1Secret::getData)
-                .map(data -> data.get(TOKEN_KEY))
+                .map(data -> data.get(key))
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    private static Optional<V1Secret> findSecret(Observed<?, ?> seen) {
+        return seen.owned(V1Secret.class, secretName(seen.meta().name()));
+    }
+
+    /** Plans only what lets the data outlive the cluster. That must not wait, not even for the end of a pause. */
+    static Plan<PostgresStatus> retainData(Observed<ClusterSpec, ?> seen, Plan<PostgresStatus> plan) {
+        boolean release = !Claims.of(seen).isEmpty()
+                && findSecret(seen)
+                        .map(V1Secret::getMetadata)
+                        .map(V1ObjectMeta::getOwnerReferences)
+                        .filter(owners -> !owners.isEmpty())
+                        .isPresent();
+        return Claims.retain(seen, release ? plan.independently(part -> part.generate(secret(seen))) : plan);
     }
 
     private static Map<String, String> selecting(Observed<?, ?> seen, String role) {

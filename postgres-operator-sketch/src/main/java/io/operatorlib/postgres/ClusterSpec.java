@@ -6,6 +6,7 @@ import io.operatorlib.crd.MaxLength;
 import io.operatorlib.crd.Maximum;
 import io.operatorlib.crd.Minimum;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,9 @@ public record ClusterSpec(
         @Nullable
         String image,
 
-        @Description("The size and storageClassName of each instance's volume. Without it, the data is lost with the"
-                + " pod. Cannot be changed once the cluster has started.")
+        @Description(
+                "Where the instances keep their data. A new cluster waits until it has size or emptyDir. The volumes"
+                        + " outlive the cluster. Cannot be changed once the cluster has started.")
         @Nullable
         Storage storage,
 
@@ -42,8 +44,8 @@ public record ClusterSpec(
         @Nullable
         Map<String, String> parameters,
 
-        @Description(
-                "Whether each commit waits for a replica, so that a failover loses no acknowledged write. Default: false.")
+        @Description("Whether each commit waits for a replica, so that a failover loses no acknowledged write. A single"
+                + " instance does not wait. Default: true.")
         @Nullable
         Boolean synchronous,
 
@@ -60,10 +62,20 @@ public record ClusterSpec(
             @Description("Labels for the pods. The key app and the prefix postgres.operatorlib.io are reserved.")
             Map<String, String> labels) {}
 
-    /** @param size for example {@code 8Gi} */
+    /** The volume of each instance. A size takes precedence over {@code emptyDir}. */
     public record Storage(
-            @MaxLength(32) String size,
-            @MaxLength(253) @Nullable String storageClassName) {}
+            @Description("Size of each instance's volume, for example 8Gi.") @MaxLength(32) @Nullable
+            String size,
+
+            @Description("StorageClass of the volumes, if it is not the default class.") @MaxLength(253) @Nullable
+            String storageClassName,
+
+            @Description("Set it to {} instead of a size to keep the data in the pods. The data is lost with them.")
+            @Nullable
+            EmptyDir emptyDir) {}
+
+    /** The choice to have no volumes. */
+    public record EmptyDir() {}
 
     /** When a lost primary is replaced, and which replicas may replace it. */
     public record Failover(
@@ -89,8 +101,14 @@ public record ClusterSpec(
         return Boolean.TRUE.equals(paused);
     }
 
-    boolean isSynchronous() {
-        return Boolean.TRUE.equals(synchronous);
+    /** The storage, if it asks for volumes. */
+    Optional<Storage> volumes() {
+        return Optional.ofNullable(storage).filter(declared -> declared.size() != null);
+    }
+
+    /** Tells whether the spec asks for volumes, or explicitly for none. */
+    boolean choosesStorage() {
+        return storage != null && (storage.size() != null || storage.emptyDir() != null);
     }
 
     Map<String, String> settings() {

@@ -2,6 +2,7 @@ package io.operatorlib.postgres;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 
 /**
@@ -35,12 +36,15 @@ record ClusterView(
         return !designation.members().contains(instance);
     }
 
+    /** Tells whether commits should wait for a replica, if there is one. Only an explicit value ends that. */
+    boolean isSynchronous() {
+        return Objects.requireNonNullElse(spec.synchronous(), Boolean.TRUE.equals(designation.synchronousByDefault()));
+    }
+
     /** The instances for which the commits of this primary should wait. */
     List<String> standbys(String primary) {
         var replicas = designation.members().stream().filter(member -> !member.equals(primary));
-        return spec.isSynchronous()
-                ? replicas.filter(member -> !isJoining(member)).toList()
-                : List.of();
+        return isSynchronous() ? replicas.filter(member -> !isJoining(member)).toList() : List.of();
     }
 
     /** Tells whether an instance is to replace another one, and has not streamed yet. Nothing waits for it: it may never start. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operator's decision on a cluster, which its instances carry out: which instance is the primary, and with which
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
  * @param members the instances that belong to the cluster
  * @param synchronous the instances of which one must have received a commit before it is acknowledged; empty if commits do
  *     not wait
+ * @param synchronousByDefault whether commits wait for a replica if the spec does not say. It is null only for a cluster that
+ *     was created before this field existed, and whose commits have not waited since.
  * @param parameters of PostgreSQL
  * @param restart the instance that takes over changed parameters, and restarts if one needs it; empty for none
  */
@@ -35,36 +38,71 @@ public record Designation(
         String system,
         List<String> members,
         List<String> synchronous,
+        @Nullable Boolean synchronousByDefault,
         Map<String, String> parameters,
         String restart) {
     public Designation {
         members = List.copyOf(members);
         synchronous = List.copyOf(synchronous);
+        if (!synchronous.isEmpty()) {
+            synchronousByDefault = true;
+        }
         parameters = new TreeMap<>(parameters);
     }
 
     /** The designation of a new cluster: one instance, which creates the data. */
     static Designation first(String instance, Map<String, String> parameters) {
-        return new Designation(1, 1, instance, -1, Data.NONE, "", List.of(instance), List.of(), parameters, "");
+        return new Designation(1, 1, instance, -1, Data.NONE, "", List.of(instance), List.of(), true, parameters, "");
     }
 
     /** What is known about a cluster whose designation is lost: the instances that have a pod or a claim. */
     static Designation lost(Collection<String> instances) {
-        return new Designation(0, 0, "", -1, Data.NONE, "", List.copyOf(instances), List.of(), Map.of(), "");
+        return new Designation(0, 0, "", -1, Data.NONE, "", List.copyOf(instances), List.of(), true, Map.of(), "");
     }
 
     private Designation withPrimary(long nextEpoch, String next, long leaseTerm, Data data) {
         return new Designation(
-                revision + 1, nextEpoch, next, leaseTerm, data, system, members, synchronous, parameters, "");
+                revision + 1,
+                nextEpoch,
+                next,
+                leaseTerm,
+                data,
+                system,
+                members,
+                synchronous,
+                synchronousByDefault,
+                parameters,
+                "");
     }
 
     private Designation withInstances(List<String> all, List<String> standbys) {
-        return new Designation(revision + 1, epoch, primary, term, had, system, all, standbys, parameters, restart);
+        return new Designation(
+                revision + 1,
+                epoch,
+                primary,
+                term,
+                had,
+                system,
+                all,
+                standbys,
+                synchronousByDefault,
+                parameters,
+                restart);
     }
 
     private Designation withSettings(String identifier, Map<String, String> settings, String restarting) {
         return new Designation(
-                revision + 1, epoch, primary, term, had, identifier, members, synchronous, settings, restarting);
+                revision + 1,
+                epoch,
+                primary,
+                term,
+                had,
+                identifier,
+                members,
+                synchronous,
+                synchronousByDefault,
+                settings,
+                restarting);
     }
 
     Designation withSystem(String identifier) {
@@ -88,7 +126,17 @@ public record Designation(
 
     Designation withPosition(Data data) {
         return new Designation(
-                revision + 1, epoch, primary, term, data.stopped(), system, members, synchronous, parameters, restart);
+                revision + 1,
+                epoch,
+                primary,
+                term,
+                data.stopped(),
+                system,
+                members,
+                synchronous,
+                synchronousByDefault,
+                parameters,
+                restart);
     }
 
     Designation withMember(String member) {

@@ -95,12 +95,12 @@ final class Failover {
                         cluster.pods().keySet().stream().filter(cluster::surplus))
                 .filter(name -> mayHaveMore(state(name), best))
                 .toList();
-        if (spec.isSynchronous() && !unheard.isEmpty()) {
+        if (cluster.isSynchronous() && !unheard.isEmpty()) {
             return blocked(
                     Reason.STANDBY_SILENT,
                     why + "; " + String.join(", ", unheard) + " may have commits that no other replica has: " + REMEDY);
         }
-        if (spec.isSynchronous() && BY_PROGRESS.compare(best.data(), designation.had()) < 0) {
+        if (cluster.isSynchronous() && BY_PROGRESS.compare(best.data(), designation.had()) < 0) {
             return blocked(
                     Reason.STANDBY_SILENT,
                     why + "; no replica has all the commits from before they began to wait for a standby: " + REMEDY);

@@ -1,20 +1,14 @@
 package io.operatorlib.postgres;
 
-import com.google.common.base.Strings;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1EmptyDirVolumeSource;
-import io.kubernetes.client.openapi.models.V1EnvVar;
-import io.kubernetes.client.openapi.models.V1EnvVarSource;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.kubernetes.client.openapi.models.V1SecretKeySelector;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.util.Yaml;
 import io.operatorlib.Observed;
 import io.operatorlib.Pods;
-import io.operatorlib.Resources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +16,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Renders an instance's pod and its volume. */
+/** Renders an instance's pod. */
 final class InstancePod {
     /**
      * The fields that all pods share. In the grace period PostgreSQL sends the rest of the log to the replicas and writes a
@@ -45,6 +39,7 @@ final class InstancePod {
                 - {name: LEASE_SECONDS, value: "%2$d"}
                 - {name: SUPERUSER_PASSWORD, valueFrom: {secretKeyRef: {name: "%1$s-passwords", key: superuser}}}
                 - {name: REPLICATION_PASSWORD, valueFrom: {secretKeyRef: {name: "%1$s-passwords", key: replication}}}
+                - {name: AGENT_TOKEN, valueFrom: {secretKeyRef: {name: "%1$s-passwords", key: agent-token}}}
                 readinessProbe: {httpGet: {path: /ready, port: 8008}, periodSeconds: 1, timeoutSeconds: 2}
                 livenessProbe: {httpGet: {path: /live, port: 8008}, initialDelaySeconds: 30, timeoutSeconds: 2}
                 volumeMounts:
@@ -57,39 +52,11 @@ final class InstancePod {
     /** {@code postgres} in PostgreSQL's official images. */
     private static final long USER = 999;
 
-    /** The annotation of a claim with the size and the class that the spec declared. The claim may have got a default class. */
-    private static final String STORAGE = PostgresCluster.GROUP + "/storage";
-
-    private static final String TOKEN = "AGENT_TOKEN";
-
     private InstancePod() {}
-
-    static V1PersistentVolumeClaim claim(Observed<?, ?> seen, String name, ClusterSpec.Storage storage) {
-        var meta = meta(seen, name).putAnnotationsItem(STORAGE, describe(storage));
-        return Resources.persistentVolumeClaim(meta, storage.size(), storage.storageClassName());
-    }
-
-    /** Tells whether a claim has never got a volume, and was made for other storage than this. */
-    static boolean isUnboundFor(V1PersistentVolumeClaim claim, ClusterSpec.Storage storage) {
-        var annotations = Objects.requireNonNull(claim.getMetadata()).getAnnotations();
-        String declared = annotations == null ? null : annotations.get(STORAGE);
-        return declared != null && !declared.equals(describe(storage)) && !isBound(claim);
-    }
-
-    static boolean isBound(V1PersistentVolumeClaim claim) {
-        return !Strings.isNullOrEmpty(Objects.requireNonNull(claim.getSpec()).getVolumeName());
-    }
-
-    private static String describe(ClusterSpec.Storage storage) {
-        return storage.size() + "/" + Strings.nullToEmpty(storage.storageClassName());
-    }
 
     static V1Pod pod(Observed<ClusterSpec, ?> seen, String name, PodTemplate from) {
         String template = TEMPLATE.formatted(seen.meta().name(), from.leaseSeconds());
-        // the volume of an instance stays in use if the spec does not ask for one any more, which is refused
-        boolean ephemeral = seen.spec().storage() == null
-                && seen.owned(V1PersistentVolumeClaim.class, name).isEmpty();
-        var volume = ephemeral
+        var volume = Claims.chooseStorage(seen).isEmpty()
                 ? new V1Volume().name("data").emptyDir(new V1EmptyDirVolumeSource())
                 : Pods.claimVolume("data", name);
         V1Pod pod = Yaml.loadAs(template, V1Pod.class)
@@ -103,19 +70,7 @@ final class InstancePod {
                 .image(InstanceImage.choose(seen, from))
                 .resources(from.resources())
                 .securityContext(Pods.restrictedContainer());
-        if (ClusterResources.token(seen).isPresent()) {
-            var key = new V1SecretKeySelector()
-                    .name(ClusterResources.secretName(seen.meta().name()))
-                    .key(ClusterResources.TOKEN_KEY);
-            container(pod).addEnvItem(new V1EnvVar().name(TOKEN).valueFrom(new V1EnvVarSource().secretKeyRef(key)));
-        }
         return pod;
-    }
-
-    /** Tells whether a pod passes the cluster's token to its agent. The pods of 0.2.0 do not. */
-    static boolean hasToken(V1Pod pod) {
-        var variables = container(pod).getEnv();
-        return variables != null && variables.stream().anyMatch(variable -> TOKEN.equals(variable.getName()));
     }
 
     /** The name of the instance to which a pod or a claim belongs. */
@@ -144,7 +99,7 @@ final class InstancePod {
                 Map.of("containers", List.of(Map.of("name", PodState.CONTAINER, "image", image))));
     }
 
-    private static V1ObjectMeta meta(Observed<?, ?> seen, String name) {
+    static V1ObjectMeta meta(Observed<?, ?> seen, String name) {
         return ClusterResources.meta(seen, name).putLabelsItem(PostgresCluster.INSTANCE_LABEL, name);
     }
 }

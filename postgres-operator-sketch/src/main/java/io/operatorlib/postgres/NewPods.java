@@ -30,24 +30,25 @@ final class NewPods {
         this.desired = PodTemplate.of(seen.spec());
     }
 
-    /** Creates the pod of an instance, and its claim if the spec asks for storage. */
+    /** Creates the pod of an instance, and its claim if the cluster has volumes. */
     Plan<PostgresStatus> create(Plan<PostgresStatus> plan, String instance) {
         var former = claim(instance);
         if (former.filter(NewPods::isDeleting).isPresent()) {
             return plan; // the new instance must not start with the data of a volume that is being deleted
         }
         // the API server may refuse another size or class for a claim, which would keep the pod from returning
-        var storage = former.isPresent() ? null : seen.spec().storage();
-        return (storage == null ? plan : plan.apply(InstancePod.claim(seen, instance, storage)))
+        var storage = former.isPresent() ? null : Claims.chooseStorage(seen).orElse(null);
+        return (storage == null ? plan : plan.apply(Claims.render(seen, instance, storage)))
                 .create(InstancePod.pod(seen, instance, chooseTemplate(instance)));
     }
 
     /** Stops the plan if the API server would refuse a new member: with {@code synchronous}, commits may wait for it. */
     Plan<PostgresStatus> tryMember(Plan<PostgresStatus> plan, String instance, Designation next) {
-        var storage = claim(instance).isPresent() ? null : seen.spec().storage();
+        var storage =
+                claim(instance).isPresent() ? null : Claims.chooseStorage(seen).orElse(null);
         var template =
                 replacesAnother(instance, next) ? desired : findProven(instance).orElse(desired);
-        return (storage == null ? plan : plan.dryRunWithinQuota(InstancePod.claim(seen, instance, storage)))
+        return (storage == null ? plan : plan.dryRunWithinQuota(Claims.render(seen, instance, storage)))
                 .dryRunWithinQuota(InstancePod.pod(seen, instance, template));
     }
 
@@ -65,10 +66,10 @@ final class NewPods {
      * before they had a volume. Without a volume, they have no data.
      */
     Plan<PostgresStatus> replaceUnboundClaims(Plan<PostgresStatus> plan) {
-        var storage = seen.spec().storage();
+        var storage = seen.spec().volumes().orElse(null);
         var outdated = new HashSet<String>();
-        for (var claim : seen.owned(V1PersistentVolumeClaim.class)) {
-            if (storage != null && InstancePod.isUnboundFor(claim, storage)) {
+        for (var claim : Claims.of(seen)) {
+            if (storage != null && Claims.isUnboundFor(claim, storage)) {
                 plan = isDeleting(claim) ? plan : plan.deleteUnchanged(claim);
                 outdated.add(InstancePod.name(claim));
             }
@@ -85,7 +86,7 @@ final class NewPods {
         return PodState.hasVolume(pod)
                 && PodState.container(pod).isEmpty()
                 && claim(InstancePod.name(pod))
-                        .map(claim -> isDeleting(claim) && !InstancePod.isBound(claim))
+                        .map(claim -> isDeleting(claim) && !Claims.isBound(claim))
                         .orElse(true);
     }
 
@@ -140,6 +141,6 @@ final class NewPods {
     }
 
     private Optional<V1PersistentVolumeClaim> claim(String instance) {
-        return seen.owned(V1PersistentVolumeClaim.class, instance);
+        return Claims.find(seen, instance);
     }
 }

@@ -81,7 +81,7 @@ final class ParameterCheck {
         return Optional.ofNullable(has.getResources())
                 .map(resources -> resources.getRequests())
                 .map(requests -> requests.get("storage"))
-                .filter(size -> !isSame(size, storage.size()))
+                .filter(size -> !isSame(size, Objects.requireNonNull(storage.size())))
                 .map(size -> name + " keeps the size " + size.toSuffixedString());
     }
 
@@ -113,13 +113,13 @@ final class ParameterCheck {
                 .findFirst()
                 .ifPresent(image -> refused.add("image stays " + image + ", because an earlier release of the operator"
                         + " refused the change: set spec.image to it, and then to the new image again"));
-        boolean volumes = !seen.owned(V1PersistentVolumeClaim.class).isEmpty();
-        if (volumes != (seen.spec().storage() != null)
+        boolean volumes = !Claims.of(seen).isEmpty();
+        if (volumes != seen.spec().volumes().isPresent()
                 && !seen.owned(V1Pod.class).isEmpty()) {
             refused.add("storage cannot be changed");
         }
-        var storage = seen.spec().storage();
-        String kept = seen.owned(V1PersistentVolumeClaim.class).stream()
+        var storage = seen.spec().volumes().orElse(null);
+        String kept = Claims.of(seen).stream()
                 .flatMap(claim -> storage == null ? Stream.empty() : difference(claim, storage).stream())
                 .collect(Collectors.joining(", "));
         if (!kept.isEmpty()) {

@@ -82,8 +82,9 @@ final class Planner {
                     Reason.ASKING,
                     "the pod of the primary " + primary
                             + " is ready, but does not answer the operator: check that port "
-                            + PostgresCluster.STATE_PORT + " can be reached, and that the Secret "
-                            + ClusterResources.secretName(cluster.name()) + " is unchanged");
+                            + PostgresCluster.STATE_PORT + " can be reached, that the Secret "
+                            + ClusterResources.secretName(cluster.name())
+                            + " is unchanged, and that the pod's agent signs its replies");
         }
         return hold(Reason.PRIMARY_STARTING, explained(primary + " is becoming the primary", primary));
     }
@@ -175,7 +176,7 @@ final class Planner {
      * much, and no commit may wait for this one any more.
      */
     private boolean removable(String name) {
-        if (!spec.isSynchronous() || designation.synchronous().isEmpty()) {
+        if (!cluster.isSynchronous() || designation.synchronous().isEmpty()) {
             return true;
         }
         var primary = state(designation.primary());

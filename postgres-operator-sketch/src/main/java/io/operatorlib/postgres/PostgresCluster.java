@@ -41,7 +41,7 @@ public final class PostgresCluster {
     private static final String NAME_ADVICE = "metadata.name must be at most 50 characters: pods are named after it";
 
     public static final Crd CRD = Crd.hub(KIND)
-            .revision(2)
+            .revision(3)
             .acceptNarrowing(2)
             .description("A PostgreSQL primary and its streaming replicas.")
             .shortNames("pg")

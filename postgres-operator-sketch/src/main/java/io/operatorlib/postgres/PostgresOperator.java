@@ -33,26 +33,19 @@ public final class PostgresOperator {
 
     private PostgresOperator() {}
 
-    /** The operator with the given client of the instances. Its agents get no token, because that client cannot use one. */
+    /** The operator with the given client of the instances. */
     public static Operator create(Asking instances) {
-        return create(new InstancePoller(instances, null));
-    }
-
-    static Operator create(InstancePoller instances) {
         return Operator.named(NAME)
                 .crd(PostgresCluster.CRD)
                 .controller(controller(instances))
                 .options(ControllerOptions.of(PostgresCluster.KIND)
                         .expectsFailedPolls()
-                        .keepsWhenRecreated(InstanceImage.REMEMBERED));
+                        .keepsWhenRecreated(InstanceImage.REMEMBERED)
+                        .keepsWhenRecreated(SuperuserPassword.REMEMBERED));
     }
 
     /** The operator as the manifest installs it: with leader election and the conversion webhook. */
     public static Operator installed(Asking instances) {
-        return installed(new InstancePoller(instances, null));
-    }
-
-    static Operator installed(InstancePoller instances) {
         return create(instances)
                 .installation(PostgresInstallation.create())
                 // the Lease of each cluster is created beforehand, so that it is deleted with its cluster
@@ -63,26 +56,25 @@ public final class PostgresOperator {
 
     public static void main(String[] args) {
         var agents = new Agents(PostgresCluster.STATE_PORT);
-        var poller = new InstancePoller(
-                new UnsignedAgents(PostgresCluster.STATE_PORT),
-                token -> (addresses, revision) ->
-                        new Instances(agents.ask(addresses, revision, InstanceState.class, token)));
-        installed(poller).run(args);
+        installed((addresses, revision, token) ->
+                        new Instances(agents.ask(addresses, revision, InstanceState.class, token)))
+                .run(args);
     }
 
-    static Controller<ClusterSpec, PostgresStatus> controller(InstancePoller instances) {
+    static Controller<ClusterSpec, PostgresStatus> controller(Asking instances) {
         return Controller.of(PostgresCluster.KIND)
                 .owns(V1Pod.class)
                 .owns(V1Service.class)
                 .owns(V1PersistentVolumeClaim.class)
+                .watches(V1PersistentVolumeClaim.class, Claims::findCluster)
                 .owns(Selection.of(V1ConfigMap.class).withLabel("app", "postgres"))
                 .owns(Selection.of(V1Secret.class).withLabel("app", "postgres"))
                 .owns(Selection.of(V1ServiceAccount.class).withLabel("app", "postgres"))
                 .owns(Selection.of(V1RoleBinding.class).withLabel("app", "postgres"))
                 .serverPerResource()
-                .polls(Instances.class, PostgresOperator::interval, instances::poll)
+                .polls(Instances.class, PostgresOperator::interval, new InstancePoller(instances)::poll)
                 .gauges(PostgresOperator::measures)
-                .reconcile(new PostgresReconciler(instances.usesTokens()));
+                .reconcile(new PostgresReconciler());
     }
 
     private static Duration interval(Observed<ClusterSpec, PostgresStatus> seen) {

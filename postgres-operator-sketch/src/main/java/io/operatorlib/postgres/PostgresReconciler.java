@@ -1,7 +1,6 @@
 package io.operatorlib.postgres;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Condition;
 import io.operatorlib.Observed;
@@ -11,6 +10,7 @@ import io.operatorlib.agent.AgentConfig;
 import io.operatorlib.postgres.Decision.Reason;
 import io.operatorlib.postgres.PodTemplate.Change;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,24 +27,21 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
     /** Services and replication slots are named after a cluster. */
     private static final String NAME = "[a-z]([-a-z0-9]*[a-z0-9])?";
 
-    private final boolean tokens;
-
-    /** @param tokens whether clusters get a token for their agents */
-    PostgresReconciler(boolean tokens) {
-        this.tokens = tokens;
-    }
-
     @Override
     public Plan<PostgresStatus> reconcile(Observed<ClusterSpec, PostgresStatus> seen) {
         if (!seen.meta().name().matches(NAME)) {
             // not a rule of the CRD: one that is added later would refuse objects that exist
-            String problem =
-                    "metadata.name must begin with a letter and have no dots: create the cluster with another name";
-            return Plan.<PostgresStatus>withoutStatus()
-                    .condition(Condition.ready(false, Reason.BOOTSTRAPPING.text(), problem))
-                    .condition(Condition.of("SpecAccepted", false, "Refused", problem));
+            return refuse(
+                    "metadata.name must begin with a letter and have no dots: create the cluster with another name");
         }
         var cluster = view(seen);
+        if (!seen.spec().choosesStorage()
+                && cluster.designation().system().isEmpty()
+                && cluster.pods().isEmpty()
+                && Claims.of(seen).isEmpty()) {
+            return refuse("choose where the data is kept: in the version v1beta1, set spec.storage.size for volumes, or"
+                    + " spec.storage.emptyDir: {} for data that is lost with the pods");
+        }
         if (designation(seen).isEmpty() && cluster.designation().members().isEmpty()) {
             return bootstrap(seen);
         }
@@ -54,21 +51,32 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
         var plan = Plan.of(report.status())
                 .condition(report.ready())
                 .condition(ParameterCheck.condition(seen, cluster.designation(), report.refusal()));
-        plan = warnOfTerminatingClaims(seen, plan);
+        plan = SuperuserPassword.report(seen, warnOfTerminatingClaims(seen, warnOfUnstatedRisks(seen, cluster, plan)));
         if (seen.spec().isPaused() || !isPolled(seen)) {
-            return plan;
+            return ClusterResources.retainData(seen, plan);
         }
-        plan = ClusterResources.applyIndependently(seen, labelPods(seen, cluster, plan), tokens);
+        plan = ClusterResources.applyIndependently(seen, labelPods(seen, cluster, Claims.retain(seen, plan)));
+        if (designation(seen).isEmpty() && cluster.pods().isEmpty()) {
+            // the cluster takes back the volumes of a deleted one, whose Lease went with it
+            plan = plan.independently(part -> part.apply(ClusterResources.lease(seen)));
+        }
         // the move and its Event do not depend on the parts before it
-        return InstanceImage.rememberDefault(seen, plan.independently(part -> move(seen, cluster, part, decision)));
+        plan = plan.independently(part -> move(seen, cluster, part, decision));
+        return SuperuserPassword.remember(seen, InstanceImage.rememberDefault(seen, plan));
         // endregion
+    }
+
+    private static Plan<PostgresStatus> refuse(String problem) {
+        return Plan.<PostgresStatus>withoutStatus()
+                .condition(Condition.ready(false, Reason.BOOTSTRAPPING.text(), problem))
+                .condition(Condition.of("SpecAccepted", false, "Refused", problem));
     }
 
     /** The plan of a cluster that has no designation, no pod and no claim. */
     private Plan<PostgresStatus> bootstrap(Observed<ClusterSpec, PostgresStatus> seen) {
         var first = Designation.first(
                 seen.meta().name() + "-1", ParameterCheck.allowed(seen.spec().settings()));
-        return ClusterResources.applyAll(seen, tokens)
+        return ClusterResources.applyAll(seen)
                 .create(AgentConfig.write(ClusterResources.designation(seen), first))
                 .condition(Condition.ready(false, Reason.BOOTSTRAPPING.text(), "the cluster is being created"));
     }
@@ -96,7 +104,7 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
             pods.put(name, PodState.of(pod, template, Optional.ofNullable(terminating.get(name))));
         }
         var instances = new TreeSet<>(pods.keySet());
-        seen.owned(V1PersistentVolumeClaim.class).forEach(claim -> instances.add(InstancePod.name(claim)));
+        Claims.of(seen).forEach(claim -> instances.add(InstancePod.name(claim)));
         return new ClusterView(
                 seen.meta().name(),
                 seen.spec(),
@@ -112,11 +120,11 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
     /** The members whose volume claims somebody has deleted, with the time since. Such a claim lasts only as long as its pod. */
     private static Map<String, Duration> findTerminatingClaims(Observed<ClusterSpec, PostgresStatus> seen) {
         var found = new TreeMap<String, Duration>();
-        for (var claim : seen.owned(V1PersistentVolumeClaim.class)) {
+        for (var claim : Claims.of(seen)) {
             String name = InstancePod.name(claim);
             var deleted = Objects.requireNonNull(claim.getMetadata()).getDeletionTimestamp();
             if (deleted != null
-                    && InstancePod.isBound(claim)
+                    && Claims.isBound(claim)
                     && seen.owned(V1Pod.class, name)
                             .filter(pod -> !NewPods.isDeleting(pod))
                             .isPresent()
@@ -127,6 +135,23 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
             }
         }
         return found;
+    }
+
+    /** A running cluster keeps what it has, also where that can lose data and its spec does not say so. */
+    private static Plan<PostgresStatus> warnOfUnstatedRisks(
+            Observed<ClusterSpec, PostgresStatus> seen, ClusterView cluster, Plan<PostgresStatus> plan) {
+        var risks = new ArrayList<String>();
+        if (!seen.spec().choosesStorage() && Claims.of(seen).isEmpty()) {
+            risks.add("the data is lost with the pods: move it to a cluster with volumes, or set storage.emptyDir: {}");
+        }
+        if (seen.spec().synchronous() == null
+                && !cluster.isSynchronous()
+                && seen.spec().instances() > 1) {
+            risks.add("a failover can lose acknowledged commits: set synchronous to true, or to false to accept that");
+        }
+        return risks.isEmpty()
+                ? plan
+                : plan.condition(Condition.of("SettingsSafe", false, "RiskNotStated", String.join("; ", risks)));
     }
 
     private static Plan<PostgresStatus> warnOfTerminatingClaims(
@@ -176,7 +201,7 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
             return newPods.replace(plan, recreate.instance()).event("InstanceChanged", decision.message());
         }
         if (decision.move() instanceof Decision.Delete delete) {
-            var claim = seen.owned(V1PersistentVolumeClaim.class, delete.instance());
+            var claim = Claims.find(seen, delete.instance());
             var deleted = claim.map(plan::delete).orElse(plan);
             return seen.owned(V1Pod.class, delete.instance())
                     .map(deleted::delete)

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what happens when the ConfigMap with the {@link Designation} is missing, although instances exist. A pure function.
+ * Decides what happens when the ConfigMap with the {@link Designation} is missing, although instances exist. That is
+ * also how a cluster takes back the volumes of a deleted one. A pure function.
  *
  * <p>The instances know all that the designation said: which data is the cluster's, and which of them wrote last. So the
  * designation is written again when all of them have answered. It always has a system identifier, so no instance creates
@@ -41,7 +42,7 @@ final class Recovery {
         }
         if (withData.isEmpty()) {
             return hold(
-                    "no instance has data. To start with an empty database, delete the cluster and create it again");
+                    "no instance has data. To start with an empty database, delete the cluster and its claims, and create it again");
         }
         var systems =
                 withData.stream().map(state -> state.data().system()).distinct().toList();
@@ -56,14 +57,19 @@ final class Recovery {
         var last = withData.stream()
                 .filter(state -> (state.primary() || state.role() == Role.FORMER) && state.epoch() == epoch)
                 .findFirst();
-        // a stopped replica does not know its timeline, so it may have the commits of a later primary that is gone
-        var consent = last.filter(state -> !state.primary() && withData.size() > 1)
+        // an instance that does not know its timeline may have the commits of a later primary that is gone
+        var consent = last.filter(state -> !state.primary() && hasUnknownTimelineBeside(state))
                 .map(state -> new Consent(state.name(), epoch));
         if (consent.isPresent() && !consent.get().isGivenBy(cluster.consent())) {
             return hold("no primary runs, and " + consent.get().instance() + " was the last one among these instances. "
                     + consent.get().advice());
         }
         return decision(new Decision.Update(rebuild(epoch, last)), "writing it again from the states of the instances");
+    }
+
+    private boolean hasUnknownTimelineBeside(InstanceState last) {
+        return withData.stream()
+                .anyMatch(other -> !other.equals(last) && other.data().timeline() == 0);
     }
 
     /** Without a last primary, the failover chooses one. */
@@ -78,6 +84,7 @@ final class Recovery {
                 withData.get(0).data().system(),
                 cluster.designation().members(),
                 last.map(state -> cluster.standbys(state.name())).orElse(List.of()),
+                cluster.designation().synchronousByDefault(),
                 ParameterCheck.allowed(cluster.spec().settings()),
                 "");
     }

@@ -190,7 +190,7 @@ final class Rollout {
         return designation.members().stream()
                 .filter(name ->
                         !starting && cluster.outdated(name) && !pod(name).deleting())
-                .filter(name -> failsToStart(name) || (serving && isStopped(name)))
+                .filter(name -> failsToStart(name) || (serving && isStopped(name)) || isUnheard(name, serving))
                 .filter(name -> !leaves(name)
                         || designation.system().isEmpty()
                         || (serving && !name.equals(designation.primary())))
@@ -206,6 +206,14 @@ final class Rollout {
     private boolean isStopped(String instance) {
         return state(instance).role() == Role.STOPPED
                 && !state(instance).problem().isEmpty();
+    }
+
+    /** The agent of a wrong image may run, and not sign its replies. A primary with replicas is left alone, because it may serve. */
+    private boolean isUnheard(String instance, boolean serving) {
+        return state(instance).role() == Role.SILENT
+                && change(instance) == Change.IMAGE
+                && !isProven(pod(instance).template())
+                && (serving || designation.members().size() == 1);
     }
 
     /** Tells whether an instance serves with this template. */

@@ -198,7 +198,7 @@ final class ClusterFixture {
     }
 
     static UnaryOperator<ClusterSpec> instances(int number) {
-        return w -> spec(number, w.isSynchronous(), w.settings(), w.primary());
+        return w -> spec(number, Boolean.TRUE.equals(w.synchronous()), w.settings(), w.primary());
     }
 
     static UnaryOperator<ClusterSpec> synchronous() {
@@ -206,7 +206,7 @@ final class ClusterFixture {
     }
 
     static UnaryOperator<ClusterSpec> parameters(Map<String, String> parameters) {
-        return w -> spec(w.instances(), w.isSynchronous(), parameters, w.primary());
+        return w -> spec(w.instances(), Boolean.TRUE.equals(w.synchronous()), parameters, w.primary());
     }
 
     static UnaryOperator<ClusterSpec> image(String image) {
@@ -240,7 +240,7 @@ final class ClusterFixture {
     }
 
     static UnaryOperator<ClusterSpec> preferred(String name) {
-        return w -> spec(w.instances(), w.isSynchronous(), w.settings(), name);
+        return w -> spec(w.instances(), Boolean.TRUE.equals(w.synchronous()), w.settings(), name);
     }
 
     Decision decide() {

@@ -28,7 +28,7 @@ class InstancePodTest {
         var meta = new Meta("default", "db", "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
         return Observed.of(PostgresCluster.KIND, new Resource<>(meta, spec, (PostgresStatus) null))
                 .owned(V1Secret.class, List.of())
-                .owned(V1PersistentVolumeClaim.class, List.of())
+                .watched(V1PersistentVolumeClaim.class, List.of())
                 .owned(V1Pod.class, List.of(pods));
     }
 
@@ -62,7 +62,7 @@ class InstancePodTest {
     void itsDataIsOnAVolumeIfTheSpecAsksForStorage() {
         assertThat(of(spec(null)).getVolumes())
                 .anyMatch(volume -> volume.getName().equals("data") && volume.getEmptyDir() != null);
-        var storage = new ClusterSpec.Storage("8Gi", null);
+        var storage = new ClusterSpec.Storage("8Gi", null, null);
         assertThat(of(spec(storage)).getVolumes()).anyMatch(volume -> volume.getPersistentVolumeClaim() != null);
     }
 

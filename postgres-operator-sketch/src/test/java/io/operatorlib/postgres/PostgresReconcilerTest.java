@@ -26,8 +26,10 @@ class PostgresReconcilerTest {
     private static final Meta META =
             new Meta("default", "db", "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
 
+    private static final ClusterSpec.Storage VOLUMES = new ClusterSpec.Storage("1Gi", null, null);
+
     private static ClusterSpec spec(@Nullable Map<String, String> parameters, @Nullable Boolean paused) {
-        return new ClusterSpec(3, null, null, null, null, parameters, null, null, null, paused);
+        return new ClusterSpec(3, null, VOLUMES, null, null, parameters, null, null, null, paused);
     }
 
     private static Observed.Builder<ClusterSpec, PostgresStatus> seen(ClusterSpec spec) {
@@ -36,6 +38,7 @@ class PostgresReconcilerTest {
                 .owned(V1ConfigMap.class, List.of())
                 .owned(V1Secret.class, List.of())
                 .owned(V1PersistentVolumeClaim.class, List.of())
+                .watched(V1PersistentVolumeClaim.class, List.of())
                 .externalState(Instances.class, ExternalState.pending("not polled yet"))
                 .nonce(42);
     }
@@ -46,7 +49,7 @@ class PostgresReconcilerTest {
     }
 
     private static Plan<PostgresStatus> plan(Observed.Builder<ClusterSpec, PostgresStatus> seen) {
-        return new PostgresReconciler(true).reconcile(seen.build());
+        return new PostgresReconciler().reconcile(seen.build());
     }
 
     private static Condition condition(Plan<PostgresStatus> plan, String type) {
@@ -64,9 +67,7 @@ class PostgresReconcilerTest {
         var maps = PlannedSteps.of(plan).objects(V1ConfigMap.class);
         V1ConfigMap last = maps.get(maps.size() - 1);
         assertThat(plan.withoutReports())
-                .isEqualTo(ClusterResources.applyAll(seen.build(), true)
-                        .create(last)
-                        .withoutReports());
+                .isEqualTo(ClusterResources.applyAll(seen.build()).create(last).withoutReports());
         var first = AgentConfig.read(last, Designation.class);
         assertThat(first.primary()).isEqualTo("db-1");
         assertThat(first.system()).isEmpty();
@@ -74,25 +75,8 @@ class PostgresReconcilerTest {
     }
 
     @Test
-    void theAgentsGetATokenOnlyFromAnOperatorThatCanUseOne() {
-        var seen = seen(spec(null, null)).build();
-
-        for (boolean tokens : List.of(true, false)) {
-            var plan = new PostgresReconciler(tokens).reconcile(seen);
-            var designation = PlannedSteps.of(plan).objects(V1ConfigMap.class).get(0);
-            assertThat(plan.withoutReports())
-                    .isEqualTo(ClusterResources.applyAll(seen, tokens)
-                            .create(designation)
-                            .withoutReports());
-        }
-        assertThat(ClusterResources.secret(seen, true).keys())
-                .containsExactly("agent-token", "replication", "superuser");
-        assertThat(ClusterResources.secret(seen, false).keys()).containsExactly("replication", "superuser");
-    }
-
-    @Test
     void aPreferredPrimaryThatIsNoInstanceIsAcceptedAndReported() {
-        var spec = new ClusterSpec(1, null, null, null, null, null, null, "db-7", null, null);
+        var spec = new ClusterSpec(1, null, VOLUMES, null, null, null, null, "db-7", null, null);
         var plan = plan(seen(spec).owned(V1ConfigMap.class, List.of(configMap(Designation.first("db-1", Map.of())))));
 
         assertThat(condition(plan, "SpecAccepted").message())
@@ -130,13 +114,13 @@ class PostgresReconcilerTest {
             """)
     void otherStorageIsReportedAndALostPodReturnsOnItsUnchangedVolume(
             String size, @Nullable String storageClass, String message) {
-        var storage = new ClusterSpec.Storage(size, storageClass);
+        var storage = new ClusterSpec.Storage(size, storageClass, null);
         var spec = new ClusterSpec(1, null, storage, null, null, null, null, null, null, null);
-        var claim = InstancePod.claim(seen(spec).build(), "db-1", new ClusterSpec.Storage("1Gi", "slow"));
+        var claim = Claims.render(seen(spec).build(), "db-1", new ClusterSpec.Storage("1Gi", "slow", null));
 
         var plan = plan(seen(spec)
                 .owned(V1ConfigMap.class, List.of(configMap(Designation.first("db-1", Map.of()))))
-                .owned(V1PersistentVolumeClaim.class, List.of(claim))
+                .watched(V1PersistentVolumeClaim.class, List.of(claim))
                 .externalState(Instances.class, ExternalState.known(new Instances(new TreeMap<>()))));
 
         assertThat(condition(plan, "SpecAccepted").message()).contains(message);
@@ -149,7 +133,7 @@ class PostgresReconcilerTest {
         for (String name : List.of("my.db", "1db")) {
             var meta = new Meta("default", name, "u-1", "1", 1, Map.of(), Map.of(), List.of(), List.of(), null, null);
             var resource = new Resource<>(meta, spec(null, null), (PostgresStatus) null);
-            var plan = new PostgresReconciler(true)
+            var plan = new PostgresReconciler()
                     .reconcile(Observed.of(PostgresCluster.KIND, resource).build());
             assertThat(plan.hasSteps()).isFalse();
             assertThat(condition(plan, "SpecAccepted").message()).contains("metadata.name");

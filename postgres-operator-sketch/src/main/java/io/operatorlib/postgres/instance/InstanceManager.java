@@ -6,7 +6,6 @@ import io.operatorlib.postgres.PostgresCluster;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 
 /** The main class in an instance's pod: runs an {@link Instance} with the pod's PostgreSQL. */
 public final class InstanceManager {
@@ -16,9 +15,7 @@ public final class InstanceManager {
         Map<String, String> environment = System.getenv();
         var me = Identity.read(environment);
         String address = Identity.text(environment, "POD_IP");
-        String token = Objects.requireNonNull(
-                environment.get("AGENT_TOKEN"),
-                "this pod has no AGENT_TOKEN: revert spec.image, and first change spec.resources, which replaces the pods");
+        String token = Identity.text(environment, "AGENT_TOKEN");
         OperatorEnvironment ports = OperatorEnvironment.detect();
         var server = new Postgres(
                 new Postgres.Settings(

@@ -170,6 +170,20 @@ final class Postgres implements Server {
     }
 
     @Override
+    public int timeline() {
+        // the name of a segment of the log begins with its timeline
+        try (var files = Files.list(data.resolve("pg_wal"))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("[0-9A-F]{24}"))
+                    .mapToInt(name -> Integer.parseInt(name.substring(0, 8), 16))
+                    .max()
+                    .orElse(0);
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    @Override
     public long epoch() {
         try {
             return Files.exists(epochFile) ? Long.parseLong(Files.readString(epochFile)) : 0;

@@ -124,7 +124,7 @@ final class Reporter {
         return new Data(
                 data.recovering(),
                 data.system().isEmpty() ? server.system() : data.system(),
-                data.timeline(),
+                data.timeline() == 0 ? server.timeline() : data.timeline(),
                 data.received(),
                 data.recovering() ? told : 0,
                 data.streaming(),

@@ -30,6 +30,9 @@ public interface Server {
         return "";
     }
 
+    /** The latest timeline of which the data has some log, also while PostgreSQL is stopped; 0 if unknown. */
+    int timeline();
+
     /** The epoch in which a primary last wrote this data; 0 for never. */
     long epoch();
 

@@ -42,6 +42,7 @@ final class Demo {
                   instances: %d
                   failover: {leaseSeconds: 5}
                   synchronous: %s
+                  storage: {emptyDir: {}}
                 """.formatted(name, instances, synchronous);
     }
 

@@ -3,8 +3,8 @@ package io.operatorlib.postgres.demo;
 import io.operatorlib.agent.Agents;
 import io.operatorlib.postgres.InstanceState;
 import io.operatorlib.postgres.Instances;
-import io.operatorlib.postgres.Operators;
 import io.operatorlib.postgres.PostgresCluster;
+import io.operatorlib.postgres.PostgresOperator;
 import java.security.Security;
 import java.util.TreeMap;
 
@@ -20,14 +20,10 @@ public final class OperatorByName {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         var agents = new Agents(PostgresCluster.STATE_PORT);
-        Operators.installed(token -> (addresses, revision) -> {
+        PostgresOperator.installed((addresses, revision, token) -> {
                     var hosts = new TreeMap<String, String>();
                     addresses.keySet().forEach(name -> hosts.put(name, host(name)));
-                    // each pod of this operator has the token, so there is nobody to ask without it
-                    return new Instances(
-                            token.isEmpty()
-                                    ? new TreeMap<>()
-                                    : agents.ask(hosts, revision, InstanceState.class, token));
+                    return new Instances(agents.ask(hosts, revision, InstanceState.class, token));
                 })
                 .run(args);
     }

@@ -4,60 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.LargeOnly;
 
-/** The agents sign their replies, and those of an earlier release go on without that until their pods are replaced. */
+/** Only a signed reply of an agent counts. */
 @LargeOnly
 class AgentTokenTest {
     private static final String FORMER_IMAGE = "postgres:" + ModelInstances.WITHOUT_TOKENS;
 
-    @ParameterizedTest(name = "on volumes: {0}")
-    @ValueSource(booleans = {true, false})
-    void aClusterWithoutTokensGetsThemWithItsNextPodsAndLosesNoCommit(boolean volumes) {
-        try (var sim = Sim.seeded(1)) {
-            var upgraded = new AtomicBoolean();
-            var cluster = TestCluster.upgrading(sim, TestCluster.shippedRole(), upgraded::get);
-            if (volumes) {
-                cluster.createOnVolumes(2);
-            } else {
-                cluster.create(1);
-            }
-            cluster.converges();
-            var before = cluster.running();
-
-            upgraded.set(true);
-            sim.crash();
-            sim.pass(Duration.ofSeconds(10));
-            cluster.converges();
-            assertThat(cluster.running()).isEqualTo(before).noneMatch(ModelInstances.Running::signs);
-
-            cluster.changeImage("postgres:new");
-            cluster.converges();
-            assertThat(cluster.running()).as("a new image keeps the pods").noneMatch(ModelInstances.Running::signs);
-
-            cluster.changePods("300Mi");
-            cluster.converges();
-            assertThat(cluster.running()).allMatch(ModelInstances.Running::signs);
-            assertThat(cluster.world().lostAtMost()).isZero();
-        }
-    }
-
-    @Test
-    void anImageWhoseAgentIgnoresTheTokenStillWorks() {
+    @ParameterizedTest
+    @CsvSource({"1, Unknown Asking: .*signs its replies", "2, True .*it does not answer"})
+    void anImageWhoseAgentIgnoresTheTokenIsNotHeardUntilItIsCorrected(int instances, String ready) {
         try (var sim = Sim.seeded(1)) {
             var cluster = new TestCluster(sim, TestCluster.shippedRole());
-            cluster.create(1);
+            cluster.create(instances);
             cluster.converges();
-            assertThat(cluster.running()).allMatch(ModelInstances.Running::signs);
 
             cluster.changeImage(FORMER_IMAGE);
-            cluster.converges();
+            sim.pass(Duration.ofSeconds(15));
 
-            assertThat(cluster.running()).noneMatch(ModelInstances.Running::signs);
+            assertThat(cluster.condition("Ready")).containsPattern(ready);
+            cluster.commits();
+
+            cluster.changeImage("postgres:15.9");
+            cluster.converges();
         }
     }
 

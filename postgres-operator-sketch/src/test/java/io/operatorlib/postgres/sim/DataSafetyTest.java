@@ -219,9 +219,10 @@ class DataSafetyTest {
     }
 
     @Test
-    void withoutADesignationAndAPrimaryTheUserConfirmsWhichVolumeIsTheNewest() {
+    void withoutADesignationAPrimaryAndAReplicasTimelineTheUserConfirmsWhichVolumeIsTheNewest() {
         cluster.createOnVolumes(2);
         cluster.converges();
+        cluster.running("db-2").server().data().hidesTimeline = true;
         sim.crash(Duration.ofSeconds(10));
         cluster.cluster().delete(DESIGNATION);
         List.of("db-1", "db-2").forEach(name -> cluster.lose(cluster.running(name)));

@@ -60,7 +60,7 @@ class FailoverInCrowdTest {
         for (int i = 0; i < count; i++) {
             cluster.create(CLUSTERS, """
                     {"apiVersion": "postgres.operatorlib.io/v1beta1", "kind": "PostgresCluster", "metadata": {"name": "sick-%d"},
-                     "spec": {"instances": 1}}""".formatted(i));
+                     "spec": {"instances": 1, "storage": {"emptyDir": {}}}}""".formatted(i));
         }
         sim.pass(Duration.ofSeconds(2));
         int addresses = 0;

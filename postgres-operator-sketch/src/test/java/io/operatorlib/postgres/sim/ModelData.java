@@ -16,6 +16,9 @@ final class ModelData {
     /** The note beside it. */
     long epoch;
 
+    /** Whether the timeline of stopped data is unknown, as it is to the agents of 0.6.0. */
+    boolean hidesTimeline;
+
     /** The folder with the data. */
     static final class Files {
         final String system;

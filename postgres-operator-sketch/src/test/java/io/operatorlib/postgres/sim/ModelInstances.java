@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the instances of the pods, the real ones, each on a server of the model; and the operator's way to them. */
@@ -70,11 +69,6 @@ final class ModelInstances {
         private @Nullable SimProcess life;
         private boolean done;
         private String token = "";
-
-        /** Tells whether its agent demands a token. */
-        boolean signs() {
-            return !token.isEmpty();
-        }
 
         /** From now on it answers like a stranger at its address, who has no token. */
         void dropToken() {
@@ -192,9 +186,9 @@ final class ModelInstances {
                 : spec.get("holderIdentity").getAsString();
     }
 
-    /** The operator's way to the instances, for a token that is empty for none. An agent answers only with its own token. */
-    Function<String, Asking> asking(SimPorts ports) {
-        return token -> (addresses, revision) -> {
+    /** The operator's way to the instances. An agent answers only with its own token. */
+    Asking asking(SimPorts ports) {
+        return (addresses, revision, token) -> {
             ports.scheduler().sleep(ROUND_TRIP);
             Instances found = ports.call("asks " + addresses.keySet(), () -> {
                 var answers = new TreeMap<String, InstanceState>();
@@ -206,7 +200,7 @@ final class ModelInstances {
                         .ifPresent(state -> answers.put(name, state)));
                 return new Instances(answers);
             });
-            if (!silence.isZero() && !token.isEmpty() && found.answers().size() < addresses.size()) {
+            if (!silence.isZero() && found.answers().size() < addresses.size()) {
                 waitedFor.addAll(
                         Sets.difference(addresses.keySet(), found.answers().keySet()));
                 ports.scheduler().sleep(silence);

@@ -171,6 +171,11 @@ final class ModelServer implements Server {
     }
 
     @Override
+    public int timeline() {
+        return data.files == null || data.hidesTimeline ? 0 : data.files.log.timeline();
+    }
+
+    @Override
     public long epoch() {
         return data.epoch;
     }

@@ -39,7 +39,8 @@ abstract class ServerContract {
 
     static Designation told(long epoch, String primary, List<String> synchronous, Map<String, String> tuned) {
         var members = List.of("db-1", "db-2", "db-3");
-        return new Designation(1, epoch, primary, -1, Data.NONE, "", members, synchronous, new TreeMap<>(tuned), "");
+        return new Designation(
+                1, epoch, primary, -1, Data.NONE, "", members, synchronous, true, new TreeMap<>(tuned), "");
     }
 
     private static Designation told(long epoch, String primary) {
@@ -249,6 +250,10 @@ abstract class ServerContract {
         anew.discard();
         copied("db-1", "db-2");
         assertThat(data(anew).timeline()).isEqualTo(5);
+        testbed().kill("db-3");
+        assertThat(testbed().server("db-3").timeline())
+                .as("of a stopped replica")
+                .isEqualTo(5);
     }
 
     @Test
@@ -323,7 +328,7 @@ abstract class ServerContract {
     static Designation turn(String instance, Map<String, String> parameters) {
         var members = List.of("db-1", "db-2");
         return new Designation(
-                1, 1, "db-1", -1, Data.NONE, "7", members, List.of(), new TreeMap<>(parameters), instance);
+                1, 1, "db-1", -1, Data.NONE, "7", members, List.of(), true, new TreeMap<>(parameters), instance);
     }
 
     @Test

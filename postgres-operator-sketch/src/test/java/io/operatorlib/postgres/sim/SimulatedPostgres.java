@@ -3,7 +3,7 @@ package io.operatorlib.postgres.sim;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.operatorlib.postgres.Operators;
+import io.operatorlib.postgres.PostgresOperator;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.cluster.SimulatedStorage;
@@ -23,7 +23,7 @@ record SimulatedPostgres(SimCluster kubernetes, PostgresModel model) {
     static SimulatedPostgres in(Sim sim) {
         var model = new PostgresModel(sim, /* clients= */ true);
         var instances = new ModelInstances(sim, model);
-        var kubernetes = SimCluster.running(sim, ports -> Operators.installed(instances.asking(ports)));
+        var kubernetes = SimCluster.running(sim, ports -> PostgresOperator.installed(instances.asking(ports)));
         var runtime = instances.createRuntime(kubernetes);
         var node = KubeletSettings.ofNode("node").events(false);
         kubernetes.program("kubelet", ports -> new Kubelet(ports.kubeApi(), ports.scheduler(), runtime, node).run());

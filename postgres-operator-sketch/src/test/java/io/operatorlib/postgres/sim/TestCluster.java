@@ -27,7 +27,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -60,7 +59,7 @@ final class TestCluster {
     private final ModelContainers<ModelData> containers;
     private int desired;
     private String preferred = "";
-    private String storage = "";
+    private String storage = "{\"emptyDir\": {}}";
     private Optional<String> image = Optional.empty();
     private Optional<String> pods = Optional.empty();
     private Map<String, String> parameters = Map.of();
@@ -79,22 +78,8 @@ final class TestCluster {
                 sim,
                 role,
                 kubeletsView,
-                (cluster, instances) -> cluster.operator(
-                        ports -> Operators.create(instances.asking(ports)).start(ports.environment())));
-    }
-
-    /** A cluster whose operator gives its agents no token, like that of 0.2.0, until {@code tokens} holds at its next start. */
-    static TestCluster upgrading(Sim sim, InstallManifestRbac role, BooleanSupplier tokens) {
-        return new TestCluster(
-                sim,
-                role,
-                (cluster, instances) -> cluster.operator(ports -> {
-                    var asking = instances.asking(ports);
-                    var operator = tokens.getAsBoolean()
-                            ? Operators.create(asking)
-                            : PostgresOperator.create(asking.apply(""));
-                    operator.start(ports.environment());
-                }));
+                (cluster, instances) -> cluster.operator(ports ->
+                        PostgresOperator.create(instances.asking(ports)).start(ports.environment())));
     }
 
     /** A cluster with two replicas of the operator. */
@@ -103,7 +88,7 @@ final class TestCluster {
         return new TestCluster(
                 sim,
                 role,
-                (cluster, instances) -> cluster.replicas(ports -> Operators.create(instances.asking(ports))
+                (cluster, instances) -> cluster.replicas(ports -> PostgresOperator.create(instances.asking(ports))
                         .leaderElection(election.identity(ports.incarnation()))
                         .start(ports.environment())));
     }
@@ -184,13 +169,22 @@ final class TestCluster {
     }
 
     void create(int size, boolean synchronous) {
+        declare(size, ", \"synchronous\": " + synchronous + ", \"storage\": " + storage);
+    }
+
+    /** @param fields further fields of the spec as JSON, each after a comma */
+    void declare(int size, String fields) {
         desired = size;
         sim.eventually(
                 CONVERGED, "clusters are served", () -> cluster.get(CLUSTERS).isPresent());
         cluster.create(CLUSTERS, """
                 {"apiVersion": "postgres.operatorlib.io/v1beta1", "kind": "PostgresCluster", "metadata": {"name": "%s"},
-                 "spec": {"instances": %d, "synchronous": %s, "failover": {"leaseSeconds": 5}%s}}
-                """.formatted(NAME, size, synchronous, storage));
+                 "spec": {"instances": %d, "failover": {"leaseSeconds": 5}%s}}
+                """.formatted(NAME, size, fields));
+    }
+
+    void provideVolumes() {
+        ModelVolumes.provide(cluster, containers);
     }
 
     /** Creates a cluster whose data is on volumes, and whose commits wait for a replica. */
@@ -199,8 +193,8 @@ final class TestCluster {
     }
 
     void createOnVolumes(int size, boolean synchronous) {
-        ModelVolumes.provide(cluster, containers);
-        storage = ", \"storage\": {\"size\": \"1Gi\"}";
+        provideVolumes();
+        storage = "{\"size\": \"1Gi\"}";
         create(size, synchronous);
     }
 

@@ -22,12 +22,13 @@ import testsupport.Servers;
 
 /** The policies of the install manifest for settings, volumes and the CA, and the restore policy, on a real kube-apiserver without an operator. */
 final class AdmissionPoliciesIT {
-    private static final String VOLUMES = "storage: {persistent: {size: 1Gi}}";
+    private static final String VOLUMES = "storage: {persistent: {size: 1Gi, retention: Delete}}";
     private static final String DURABLE =
             VOLUMES + ", options: {autoCompactionMode: periodic, autoCompactionRetention: 1h}";
     private static final String TLS = ", tls: {clients: Required}";
     private static final String SAFE = DURABLE + TLS;
-    private static final String RETAIN = "--patch=spec: {storage: {persistent: {retention: Retain}}}";
+    private static final String RETAIN = "--patch=spec: {storage: {persistent: {retention: null}}}";
+    private static final String NO_BUDGET = "disruptionBudget: {enabled: false}";
 
     @TempDir
     static Path folder;
@@ -43,7 +44,7 @@ final class AdmissionPoliciesIT {
                 .successful();
         // the API server loads policies with a delay, and this one was created last
         Await.within(Duration.ofMinutes(5)).untilAsserted(() -> {
-            var created = kubectl("create --dry-run=server -f", cluster("any", ""));
+            var created = kubectl("create --dry-run=server -f", cluster("any", NO_BUDGET));
             assertThat(created.output()).contains("Warning");
         });
     }
@@ -75,14 +76,8 @@ final class AdmissionPoliciesIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "options: {autoCompactionMode: revision, autoCompactionRetention: '1000'}" + TLS + " | no volumes",
-                VOLUMES + TLS + " | keeps all history",
-                VOLUMES + ", options: {autoCompactionMode: periodic, autoCompactionRetention: '0'}" + TLS
-                        + " | keeps all history",
-                DURABLE + " | any client",
-                DURABLE + ", tls: {clients: Optional} | any client",
                 SAFE + ", disruptionBudget: {enabled: false} | evict all members",
-                DURABLE + ", authentication: {enabled: true} | plain text",
+                DURABLE + ", authentication: {enabled: true}, tls: {clients: Disabled} | plain text",
                 DURABLE + ", userSecret: root, tls: {clients: Optional} | plain text",
                 DURABLE + ", tls: {clients: Required, requireClientCertificate: false} | any client",
                 DURABLE
@@ -95,10 +90,25 @@ final class AdmissionPoliciesIT {
     }
 
     @Test
-    void theSmallExampleIsOnlyWarnedOfItsOpenAccess() throws Exception {
-        assertThat(kubectl("apply --dry-run=server -f deploy/example.yaml").successful())
-                .containsOnlyOnce("Warning")
-                .contains("any client");
+    void theShortestManifestAndTheStatedWaysOutGetNoWarning() throws Exception {
+        Path stated = cluster(
+                "stated",
+                "tls: {clients: Disabled}, storage: {emptyDir: {}}, options: {autoCompactionMode: periodic, autoCompactionRetention: '0'}");
+        assertThat(kubectl("apply --dry-run=server -f deploy/example.yaml -f", stated)
+                        .successful())
+                .doesNotContain("Warning");
+    }
+
+    @Test
+    void theNamespaceOfTheManifestTakesAClusterOnlyAfterFollowingTheAdvice() throws Exception {
+        String create = "-netcd-operator create --dry-run=server -f deploy/example.yaml";
+        String refusal = kubectl(create).output();
+        assertThat(refusal).contains("deletes this namespace with all data");
+
+        kubectl(refusal.split("kubectl ", 2)[1].strip()).successful();
+        // the API server reads namespaces from a cache
+        Await.within(Duration.ofMinutes(5))
+                .untilAsserted(() -> assertThat(kubectl(create).output()).contains("created"));
     }
 
     @Test
@@ -114,11 +124,11 @@ final class AdmissionPoliciesIT {
 
     @Test
     void anEditWarnsOnlyIfItChangesTheSpec() throws Exception {
-        kubectl("create -f", cluster("edited", "")).successful();
+        kubectl("create -f", cluster("edited", NO_BUDGET)).successful();
         assertThat(kubectl("label etcd/edited team=a").successful()).doesNotContain("Warning");
         assertThat(kubectl("patch etcd/edited --type=merge", "--patch=spec: {size: 3}")
                         .successful())
-                .contains("no volumes", "keeps all history");
+                .contains("evict all members");
         assertThat(kubectl("delete etcd/edited").successful()).doesNotContain("Warning");
     }
 

@@ -863,7 +863,7 @@ spec:
                     pattern: "^$|^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*$"
                   snapshot:
                     type: string
-                    description: "Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. Default: the newest, unless that is ambiguous."
+                    description: "Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. Set this, file, to or optional."
                     maxLength: 253
                     pattern: "^$|^[0-9A-Za-z.-]+[.]db$"
                   file:
@@ -879,7 +879,7 @@ spec:
                     maxLength: 253
                   optional:
                     type: boolean
-                    description: "Whether to start empty if the store is readable and has no snapshot or change of the cluster. Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be combined with snapshot, file, to.time or to.revision. Default: false."
+                    description: "Whether to start empty if the store is readable and has no snapshot or change of the cluster, once you have confirmed that with the object NAMESPACE/NAME/start-empty below the path. The object is valid for a day. Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be combined with snapshot, file, to.time or to.revision. Default: false."
                   pod:
                     type: object
                     properties:
@@ -955,7 +955,7 @@ spec:
                     description: "Overrides for the restore pod, which inherits the cluster's pod settings."
                   requireMarker:
                     type: boolean
-                    description: "Whether you must confirm the empty start that optional allows, so that a mistyped path cannot start an empty cluster. To confirm, create the object NAMESPACE/NAME/start-empty below the path. The object is valid for a day. Default: false, with a warning."
+                    description: "Has no effect, because optional always needs the object start-empty."
                   encryption:
                     type: object
                     properties:
@@ -984,7 +984,7 @@ spec:
                       acceptUnproven:
                         type: boolean
                         description: "Whether to restore the changes although a member's hash contradicts them, as after a fault of that member's disk. Default: false."
-                    description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: a snapshot, without the changes after it."
+                    description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: the named snapshot, without the changes after it."
                 x-kubernetes-validations:
                 - rule: "has(self.snapshot) && self.snapshot == '' || has(self.file) && self.file == '' || (!has(self.snapshot) || !has(self.file))"
                   message: "set either snapshot or file, not both"
@@ -1037,7 +1037,7 @@ spec:
                     maxLength: 253
                   peers:
                     type: string
-                    description: "Set to MembersOnly to roll the members whose peer port still accepts client certificates, as listed in the PeersRestricted condition. Default: a member's peer port is restricted when its pod is next recreated."
+                    description: "Has no effect, because the peer port accepts only members in any case."
                     pattern: "^(MembersOnly)?$"
                   updates:
                     type: string

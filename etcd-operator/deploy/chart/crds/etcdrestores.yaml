@@ -4,7 +4,7 @@ metadata:
   name: etcdrestores.etcd.database.coreos.com
   annotations:
     operatorlib.io/release: "0.7.0-SNAPSHOT"
-    operatorlib.io/schema-revision: "5"
+    operatorlib.io/schema-revision: "6"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
     helm.sh/resource-policy: keep
@@ -129,7 +129,7 @@ spec:
                 pattern: "^$|^([a-z0-9][-a-z0-9]*/)?[a-z0-9][-a-z0-9.]*$"
               snapshot:
                 type: string
-                description: "Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. Default: the newest, unless that is ambiguous."
+                description: "Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. A restore of a backup needs this, file or to."
                 maxLength: 253
                 pattern: "^$|^[0-9A-Za-z.-]+[.]db$"
               file:
@@ -232,7 +232,7 @@ spec:
                 maxLength: 253
               clusterId:
                 type: string
-                description: "The current status.clusterId of the EtcdCluster. The restore runs only if the ID matches. Each restore changes the ID, so applying this manifest again cannot overwrite newer data. Default: any ID, with a warning."
+                description: "The current status.clusterId of the EtcdCluster. The restore runs only if the ID matches. Each restore changes the ID, so applying this manifest again cannot overwrite newer data. Without it, the restore is refused with a message that has the ID."
                 pattern: "^$|^[0-9a-f]{1,16}$"
               bestVolume:
                 type: boolean
@@ -265,7 +265,7 @@ spec:
                   acceptUnproven:
                     type: boolean
                     description: "Whether to restore the changes although a member's hash contradicts them, as after a fault of that member's disk. Default: false."
-                description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: a snapshot, without the changes after it."
+                description: "The state to restore from a continuous backup: set one of time, revision and latest. The replay starts from snapshot, if that is set. Default: the named snapshot, without the changes after it."
           status:
             type: object
             description: "The observed state of the restore."

@@ -49,7 +49,7 @@ public final class CustomResources {
                     .rule(NAME_RULE, NAME_ADVICE));
 
     public static final Crd BACKUPS = old(Backups.CRD.revision(3), CrdVersion.of(BackupConversion.BACKUP_V1BETA2));
-    public static final Crd RESTORES = old(Restores.CRD.revision(5), CrdVersion.of(BackupConversion.RESTORE_V1BETA2));
+    public static final Crd RESTORES = old(Restores.CRD.revision(6), CrdVersion.of(BackupConversion.RESTORE_V1BETA2));
 
     public static final List<Crd> ALL = List.of(CLUSTERS, BACKUPS, RESTORES);
 

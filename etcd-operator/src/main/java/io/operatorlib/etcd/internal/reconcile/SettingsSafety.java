@@ -4,8 +4,6 @@ import io.operatorlib.Condition;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.earlier.RefusedEdits;
-import io.operatorlib.etcd.internal.cluster.pods.JoinFlags;
-import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResources;
 import io.operatorlib.etcd.internal.cluster.rollout.StorageFit;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
@@ -62,7 +60,6 @@ final class SettingsSafety {
                         LongRevisions.warning(view, TYPE),
                         checkStorage(databaseBytes),
                         checkAccess(),
-                        checkPods(),
                         checkQuota(),
                         checkRequestSize(),
                         checkUnstated())
@@ -136,25 +133,6 @@ final class SettingsSafety {
                                 "ClientsNotAuthenticated",
                                 "any client can read and write: enable spec.authentication, or remove spec.tls.requireClientCertificate"))
                 : Optional.empty();
-    }
-
-    private Optional<Condition> checkPods() {
-        String unguarded = view.inventory().pods().values().stream()
-                .filter(pod -> !JoinFlags.areIn(pod)
-                        && !pod.terminating()
-                        && view.inventory().usesVolume(pod.name()))
-                .map(PodView::name)
-                .collect(Collectors.joining(", "));
-        return unguarded.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Condition.of(
-                        TYPE,
-                        false,
-                        "PodsOfEarlierRelease",
-                        "the pods " + unguarded
-                                + " are from an earlier release of the operator, and can start an empty cluster if their"
-                                + " volumes are wiped: request a rolling restart, with kubectl etcd restart "
-                                + view.meta().name()));
     }
 
     private Optional<Condition> checkQuota() {

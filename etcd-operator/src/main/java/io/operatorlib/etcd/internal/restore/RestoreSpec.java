@@ -52,8 +52,8 @@ public record RestoreSpec(
         @Nullable
         String snapshotOf,
 
-        @Description("Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. Default: the newest, unless"
-                + " that is ambiguous.")
+        @Description(
+                "Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. A restore of a backup needs this, file or to.")
         @MaxLength(253)
         @Pattern(RestoreSource.SNAPSHOT_PATTERN)
         @Nullable
@@ -98,8 +98,8 @@ public record RestoreSpec(
         String backup,
 
         @Description("The current status.clusterId of the EtcdCluster. The restore runs only if the ID matches. Each"
-                + " restore changes the ID, so applying this manifest again cannot overwrite newer data. Default:"
-                + " any ID, with a warning.")
+                + " restore changes the ID, so applying this manifest again cannot overwrite newer data. Without it, the"
+                + " restore is refused with a message that has the ID.")
         @Pattern(EmptyValues.OR_PATTERN + "^[0-9a-f]{1,16}$")
         @Nullable
         String clusterId,

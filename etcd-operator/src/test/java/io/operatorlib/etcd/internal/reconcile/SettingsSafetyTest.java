@@ -3,10 +3,8 @@ package io.operatorlib.etcd.internal.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.Etcd;
-import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,17 +49,5 @@ class SettingsSafetyTest {
         cluster.databases = new Databases(List.of(new Etcd.Database(1, 700 << 20, 700 << 20, 0, false)));
 
         assertThat(cluster.reason(TYPE)).isEqualTo("False StorageTooSmall");
-    }
-
-    @Test
-    void aPodThatCouldStartAnEmptyClusterIsNamed() {
-        var cluster = running(VOLUMES);
-        Objects.requireNonNull(cluster.pods.get("db-b"))
-                .getMetadata()
-                .getAnnotations()
-                .remove(Annotations.JOIN_STATE);
-
-        assertThat(cluster.reason(TYPE)).isEqualTo("False PodsOfEarlierRelease");
-        assertThat(cluster.message(TYPE)).contains("db-b", "restart").doesNotContain("db-a");
     }
 }

@@ -29,8 +29,8 @@ public record RestoreSource(
         @Nullable
         String cluster,
 
-        @Description("Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. Default: the newest, unless"
-                + " that is ambiguous.")
+        @Description(
+                "Name of the snapshot, for example 20301224T023000.000Z-5f0c91ab.db. Set this, file, to or optional.")
         @MaxLength(253)
         @Pattern(SNAPSHOT_PATTERN)
         @Nullable
@@ -48,8 +48,9 @@ public record RestoreSource(
         @Nullable
         String serviceAccountName,
 
-        @Description("Whether to start empty if the store is readable and has no snapshot or change of the cluster."
-                + " Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be"
+        @Description("Whether to start empty if the store is readable and has no snapshot or change of the cluster,"
+                + " once you have confirmed that with the object NAMESPACE/NAME/start-empty below the path. The object is"
+                + " valid for a day. Otherwise the latest state is restored, with the changes of a continuous backup. Cannot be"
                 + " combined with snapshot, file, to.time or to.revision. Default: false.")
         @Nullable
         Boolean optional,
@@ -57,10 +58,7 @@ public record RestoreSource(
         @Description("Overrides for the restore pod, which inherits the cluster's pod settings.") @Nullable
         SnapshotPod pod,
 
-        @Description("Whether you must confirm the empty start that optional allows, so that a mistyped path cannot"
-                + " start an empty cluster. To confirm, create the object NAMESPACE/NAME/start-empty below the"
-                + " path. The object is valid for a day. Default: false, with a warning.")
-        @Nullable
+        @Description("Has no effect, because optional always needs the object start-empty.") @Nullable
         Boolean requireMarker,
 
         @Description("The keys of an encrypted backup, as in the EtcdBackup.") @Nullable
@@ -148,7 +146,7 @@ public record RestoreSource(
 
         public static final String DESCRIPTION =
                 "The state to restore from a continuous backup: set one of time, revision and latest."
-                        + " The replay starts from snapshot, if that is set. Default: a snapshot, without the"
+                        + " The replay starts from snapshot, if that is set. Default: the named snapshot, without the"
                         + " changes after it.";
 
         public Point {

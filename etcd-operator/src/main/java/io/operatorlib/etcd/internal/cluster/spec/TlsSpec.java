@@ -38,9 +38,7 @@ public record TlsSpec(
         @Nullable
         String clusterDomain,
 
-        @Description("Set to MembersOnly to roll the members whose peer port still accepts client certificates, as"
-                + " listed in the PeersRestricted condition. Default: a member's peer port is restricted when its"
-                + " pod is next recreated.")
+        @Description("Has no effect, because the peer port accepts only members in any case.")
         @Pattern("^(MembersOnly)?$")
         @Nullable
         String peers,
@@ -85,11 +83,6 @@ public record TlsSpec(
         return clusterDomain == null || clusterDomain.isEmpty()
                 ? "cluster.local"
                 : clusterDomain.replaceAll("^[.]|[.]$", "");
-    }
-
-    /** Tells whether the user has asked to change members whose peer port accepts the certificates of applications. */
-    public boolean restrictsPeers() {
-        return "MembersOnly".equals(peers);
     }
 
     /** Tells whether members see only what the operator has checked. */

@@ -1,4 +1,5 @@
 # A cluster for production, with hourly backups. docs/etcd-operator/production.md explains the choices.
+# Like every new cluster, it requires TLS and keeps an hour of history. Applications find their certificate in the Secret db-client.
 # Before you apply it, name your bucket below, and create the Secret s3-credentials with the keys AWS_ACCESS_KEY_ID and
 # AWS_SECRET_ACCESS_KEY.
 apiVersion: etcd.database.coreos.com/v1
@@ -18,13 +19,8 @@ spec:
     requests: {cpu: "1", memory: 4Gi}
     limits: {memory: 4Gi}
   options:
-    autoCompactionMode: periodic
-    autoCompactionRetention: 1h
     # applications that log in with a password keep working after a restore; authentication.md has the drawbacks
     signedTokens: true
-  # applications find their certificate in the Secret db-client
-  tls:
-    clients: Required
 ---
 apiVersion: etcd.database.coreos.com/v1
 kind: EtcdBackup

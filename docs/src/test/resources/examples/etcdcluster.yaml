@@ -101,6 +101,8 @@ spec:
   size: 3
   version: 3.6.16
   image: registry.example.com/etcd:v3.6.16-hardened
+  legacyDefaults: false
+  tls: {clients: Disabled}
   storage:
     emptyDir:
       sizeLimit: 4Gi
@@ -119,6 +121,7 @@ metadata:
 spec:
   size: 3
   version: 3.6.16
+  tls: {clients: Required}
   restoreFrom:
     store:
       type: S3
@@ -136,6 +139,7 @@ metadata:
 spec:
   size: 3
   version: 3.6.16
+  tls: {clients: Required}
   restoreFrom:
     volume:
       claimName: backups
@@ -152,6 +156,7 @@ metadata:
 spec:
   size: 3
   version: 3.6.16
+  tls: {clients: Required}
   restoreFrom:
     serviceAccountName: backups
     store: {type: GCS, path: backups/etcd, workloadIdentity: true, ca: {secret: company-ca}}
@@ -164,6 +169,7 @@ metadata:
 spec:
   size: 3
   version: 3.6.16
+  tls: {clients: Required}
   restoreFrom:
     store: {type: S3, path: backups/etcd, secret: s3-credentials}
     encryption: {secret: backup-keys}
@@ -176,6 +182,7 @@ metadata:
 spec:
   size: 3
   version: 3.6.16
+  tls: {clients: Required}
   restoreFrom:
     store: {type: S3, path: backups/etcd, secret: s3-credentials}
     encryption: {secret: backup-keys}
@@ -188,6 +195,7 @@ metadata:
 spec:
   size: 3
   version: 3.6.16
+  tls: {clients: Required}
   restoreFrom:
     store: {type: S3, path: backups/etcd, secret: s3-credentials}
     encryption: {secret: backup-keys}

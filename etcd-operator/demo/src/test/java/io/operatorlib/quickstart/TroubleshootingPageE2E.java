@@ -68,7 +68,7 @@ class TroubleshootingPageE2E {
     /** Starts a client that writes to {@code db}, and stops it before most members are deleted. */
     private void writes(String command) throws InterruptedException {
         if (command.contains("SpecAccepted=false")) {
-            var started = LoadWriter.paced("page/", () -> admin.endpoints("db"));
+            var started = LoadWriter.paced("page/", () -> admin.endpoints("db"), admin.connect("db"));
             Await.until("it writes", () -> started.acknowledged() > 20);
             started.forgetGaps();
             writer = started;

@@ -58,6 +58,7 @@ class NamesInPagesTest {
             "namespace",
             "network",
             "output-dir",
+            "resolve",
             "package",
             "patch",
             "rm",

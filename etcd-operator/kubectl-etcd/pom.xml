@@ -19,6 +19,24 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>operator-lib</artifactId>
+    </dependency>
+    <!-- for its check of a spec, which needs no client of etcd or of a cloud.
+         It is optional, so that the exclusion does not reach a module that uses both the plugin and the operator -->
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>etcd-operator</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>

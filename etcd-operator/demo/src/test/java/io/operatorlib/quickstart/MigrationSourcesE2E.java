@@ -134,7 +134,7 @@ class MigrationSourcesE2E {
                 .contains("https://old-2.peers:2379");
         run(old, "user add admin:s3cret", "user grant-role admin root");
         kubectl("create secret generic admin --from-literal=username=admin --from-literal=password=s3cret");
-        user.run(migrate.formatted("null") + " --user-secret admin");
+        user.run(migrate.formatted("{\"clients\":\"Disabled\"}") + " --user-secret admin");
 
         assertThat(read(etcdctl(admin.endpoints("db").get(0)).with("--user=admin:s3cret")))
                 .isEqualTo(read(old));

@@ -1,13 +1,17 @@
 package io.operatorlib.etcd.internal.reconcile;
 
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.Condition;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
+import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.ClaimMetadata;
 import io.operatorlib.etcd.internal.cluster.rollout.Rollout;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
 import io.operatorlib.etcd.internal.cluster.spec.ClientAccessCheck;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.DisruptionBudget;
+import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.steps.Bootstrap;
 import io.operatorlib.etcd.internal.cluster.steps.Refusals;
 import io.operatorlib.etcd.internal.cluster.steps.VolumeExpansion;
@@ -17,7 +21,7 @@ import io.operatorlib.etcd.internal.security.Users;
 import java.util.Optional;
 
 /** The condition {@code SpecAccepted}: whether the spec can be carried out, and how the members compare with it. */
-final class SpecAcceptance {
+public final class SpecAcceptance {
     private static final String TYPE = "SpecAccepted";
 
     private SpecAcceptance() {}
@@ -27,13 +31,23 @@ final class SpecAcceptance {
             return Condition.of(TYPE, false, Reason.SPEC_INVALID.code(), report.message());
         }
         return findRefusal(view)
-                .or(() -> ClientAccessCheck.problem(view.spec()))
-                .or(() -> ClaimMetadata.problem(view.spec()))
-                .or(() -> DisruptionBudget.problem(view.spec()))
-                .or(() -> MaintenanceSteps.problem(view.spec()))
+                .or(() -> findProblem(view.spec()))
                 .or(() -> Users.findLockout(view))
                 .map(why -> Condition.of(TYPE, false, "EditRefused", why))
                 .orElseGet(() -> Condition.of(TYPE, true, "Accepted", compare(view, state)));
+    }
+
+    /** Why the spec of a new cluster would not be accepted; empty if it would. The kubectl plugin asks before a migration. */
+    public static Optional<String> findProblemOfNew(String name, ClusterSpec spec) {
+        return SpecCheck.problem(Ownership.meta(new V1ObjectMeta().name(name)), spec)
+                .or(() -> findProblem(spec));
+    }
+
+    private static Optional<String> findProblem(ClusterSpec spec) {
+        return ClientAccessCheck.problem(spec)
+                .or(() -> ClaimMetadata.problem(spec))
+                .or(() -> DisruptionBudget.problem(spec))
+                .or(() -> MaintenanceSteps.problem(spec));
     }
 
     private static Optional<String> findRefusal(ClusterView view) {

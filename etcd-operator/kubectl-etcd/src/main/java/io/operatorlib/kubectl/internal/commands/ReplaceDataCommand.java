@@ -146,8 +146,9 @@ abstract class ReplaceDataCommand extends ChangeCommand {
                 .anyMatch(pod -> pod.find("spec.volumes", "name", "data").has("persistentVolumeClaim"))) {
             return "yes, for at least 24 hours: the present volumes are kept";
         }
-        if (pods.isEmpty() && cluster.has("spec.storage.persistent")) {
-            return "for at least 24 hours, if the members have volumes as the spec says";
+        if (pods.isEmpty() && !cluster.has("spec.storage.emptyDir")) {
+            return "for at least 24 hours, if the members have volumes"
+                    + (cluster.has("spec.storage.persistent") ? " as the spec says" : "");
         }
         return !proposal.spec().has("member") && cluster.condition("Available").is("status", "True")
                 ? "yes, to a snapshot that is taken seconds before the data is replaced"

@@ -11,14 +11,13 @@ import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import io.operatorlib.kubectl.internal.io.Text;
+import io.operatorlib.yaml.KubeYaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.YAMLException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -41,6 +40,8 @@ import picocli.CommandLine.TypeConversionException;
 public final class MigrateCommand extends Subcommand {
     /** Stands for the snapshot's name until there is a snapshot. */
     private static final String NO_SNAPSHOT = "00000000T000000.000Z-00000000.db";
+
+    private static final String RETENTION = "storage.persistent.retention";
 
     /** The pod with etcdctl starts before the waits, and is needed after them. */
     private static final Duration SPARE_TIME = Duration.ofMinutes(10);
@@ -95,22 +96,23 @@ public final class MigrateCommand extends Subcommand {
         @Override
         public Doc convert(String text) {
             String advice = "write fields of the spec, such as '{size: 3}'";
+            List<Map<String, Object>> documents;
             try {
-                if (new Yaml().load(text) instanceof Map<?, ?> fields) {
-                    var edits =
-                            new Doc(new GsonBuilder().serializeNulls().create().toJsonTree(fields));
-                    if (hasJoinedValue(edits)) {
-                        throw new TypeConversionException(advice + ", with a space after each colon");
-                    }
-                    if (hasSplitNumber(edits)) {
-                        throw new TypeConversionException(advice + ", without a comma inside a number");
-                    }
-                    return edits;
-                }
-            } catch (YAMLException e) {
+                documents = KubeYaml.read(text);
+            } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(advice + ": " + e.getMessage());
             }
-            throw new TypeConversionException(advice);
+            if (documents.size() != 1) {
+                throw new TypeConversionException(advice);
+            }
+            var edits = new Doc(new GsonBuilder().serializeNulls().create().toJsonTree(documents.get(0)));
+            if (hasJoinedValue(edits)) {
+                throw new TypeConversionException(advice + ", with a space after each colon");
+            }
+            if (hasSplitNumber(edits)) {
+                throw new TypeConversionException(advice + ", without a comma inside a number");
+            }
+            return edits;
         }
 
         /** YAML reads {@code {size: 1,280}} as the size 1, and a field named "280" without a value. */
@@ -226,17 +228,7 @@ public final class MigrateCommand extends Subcommand {
                     ? new Failure(e.text() + "\nCorrect the new EtcdCluster with --spec or --to.")
                     : e;
         }
-        var problems = new SpecBounds(draft.at("spec")).listProblems();
-        if (!problems.isEmpty()) {
-            throw new Failure(
-                    "the operator would refuse the new EtcdCluster:\n  spec." + String.join("\n  spec.", problems)
-                            + "\nCorrect it with --spec, in which null removes a field, as in '{options: {maxRequestBytes: null}}'.");
-        }
-        var unchecked = new SpecBounds(edits).listUnchecked();
-        if (dryRun && !unchecked.isEmpty()) {
-            terminal.tell("warning: only --rehearse shows whether the operator accepts " + String.join(", ", unchecked)
-                    + ".");
-        }
+        new OperatorRules(draft.at("spec")).requireAccepted(name);
     }
 
     private int printDraft(List<Doc> preparations, Doc cluster) {
@@ -283,8 +275,11 @@ public final class MigrateCommand extends Subcommand {
         aftermath = describeContinuation(objects);
         wait.show("Creating the EtcdCluster " + name + " from revision " + snapshot.text("revision") + " ("
                 + Text.size(snapshot.number("sizeBytes")) + ", verified)");
-        return kubectl.create(MigrationObjects.withOrigin(
-                objects.buildCluster(spec, snapshot.text("key").replaceFirst(".*/", "")), origin));
+        // the real migration cannot use the name while the volumes of its rehearsal exist
+        var cluster = objects.buildCluster(
+                rehearse ? spec.with(RETENTION, "Delete") : spec,
+                snapshot.text("key").replaceFirst(".*/", ""));
+        return kubectl.create(MigrationObjects.withOrigin(cluster, origin));
     }
 
     private int finish(MigrationObjects objects, SourceEtcd etcd, Doc created, Wait wait) {
@@ -313,6 +308,10 @@ public final class MigrateCommand extends Subcommand {
             wait.show(compare(objects, etcd, created));
         }
         var spec = objects.isUnfinished(cluster) ? objects.complete(cluster) : cluster.at("spec");
+        if (rehearse) {
+            // a user may keep this manifest for the real cluster
+            spec = spec.with("storage.persistent", spec.at("storage.persistent").without("retention"));
+        }
         objects.deleteTemporary();
         terminal.tell(
                 rehearse

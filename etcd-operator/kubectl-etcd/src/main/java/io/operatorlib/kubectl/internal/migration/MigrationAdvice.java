@@ -14,7 +14,8 @@ final class MigrationAdvice {
         var kubectl = objects.kubectl();
         var source = objects.source();
         String address = cluster.name() + "-client." + kubectl.namespace() + ".svc:2379";
-        boolean encrypted = cluster.has("spec.tls") && !cluster.is("spec.tls.clients", "Optional");
+        boolean encrypted =
+                cluster.has("spec.tls") && !cluster.text("spec.tls.clients").matches("Optional|Disabled");
         String url = (encrypted ? "https://" : "http://") + address;
         var check = new ArrayList<>(List.of("etcd", "migrate", source.name(), "--to", cluster.name(), "--check"));
         Stream.of(

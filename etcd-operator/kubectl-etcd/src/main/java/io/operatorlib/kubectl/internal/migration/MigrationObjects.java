@@ -54,7 +54,7 @@ record MigrationObjects(Kubectl kubectl, SourceStatefulSet source, String name) 
         var pod = spec.at("pod")
                 .only("labels", "annotations", "imagePullSecrets", "ids")
                 .merge(Doc.NONE.with("labels", source.clientLabels()));
-        pod = new SpecBounds(spec)
+        pod = new OperatorRules(spec)
                 .findSnapshotResources()
                 .map(own -> Doc.NONE.with("resources", own))
                 .map(pod::merge)

@@ -36,6 +36,13 @@ final class MigrationPlan {
                     + "|(listen|advertise|initial-advertise)-(client|peer)-urls|root-password(-file)?|auto-compaction-(mode|retention)"
                     + "|auth-token|client-cert-auth");
 
+    /** Flags that name no file or address, and that each version has which can restore. */
+    private static final Pattern PORTABLE = Pattern.compile(
+            "auth-token(-ttl)?|bcrypt-cost|backend-batch-(limit|interval)|max-(concurrent-streams|snapshots|wals)"
+                    + "|grpc-keepalive-(interval|min-time|timeout)|log-level|metrics|tls-(min|max)-version|cipher-suites"
+                    + "|(experimental-)?(compaction-(batch-limit|sleep-interval)|corrupt-check-time"
+                    + "|warning-apply-duration|watch-progress-notify-interval)");
+
     /** Features of Bitnami's image, which its chart lists even when they are off. */
     private static final Set<String> UNUSED =
             Set.of("start-from-snapshot=no", "disaster-recovery=no", "log-level=info");
@@ -91,6 +98,7 @@ final class MigrationPlan {
             spec = spec.with("tls.clients", "Optional");
         }
         spec = edits.exists() ? spec.merge(edits) : spec;
+        stateTlsAndCompaction(access);
         mountTokenKey();
         keepServiceNames();
         if (CANNOT_RESTORE.matcher(spec.text("version")).matches()) {
@@ -182,7 +190,7 @@ final class MigrationPlan {
                 throw new Failure("the settings of " + source.name() + " are in " + settings.hiddenIn()
                         + ", which the plugin cannot read.\n"
                         + "State the quota and the compaction, as in --spec '{options: {quotaBackendBytes: 4Gi}}',"
-                        + " or accept the defaults with --spec '{options: {}}'.");
+                        + " or accept etcd's defaults with --spec '{options: {}}'.");
             }
             omitted.add("the settings in " + settings.hiddenIn());
         }
@@ -192,7 +200,7 @@ final class MigrationPlan {
             }
             if (NUMBERS.containsKey(flag) && value.matches("[1-9]\\d{0,17}")) {
                 spec = spec.with("options." + NUMBERS.get(flag), Long.parseLong(value));
-            } else if (SpecBounds.isPortable(flag)) {
+            } else if (PORTABLE.matcher(flag).matches()) {
                 spec = spec.with("options.flags." + flag, value);
             } else if (flag.equals("enable-v2") && settings.isOn(flag)) {
                 omitted.add(
@@ -209,6 +217,19 @@ final class MigrationPlan {
         if (!retention.matches("(0[hms]?)*")) {
             spec = spec.with("options.autoCompactionMode", Text.or(settings.get("auto-compaction-mode"), "periodic"))
                     .with("options.autoCompactionRetention", retention);
+        }
+    }
+
+    /**
+     * The operator's defaults are TLS and an hour of history, which would lock the old clients out or break their watches. So
+     * the spec states both. This runs after the user's edits, which may set a part of {@code tls}, or remove it.
+     */
+    private void stateTlsAndCompaction(SourceAccess access) {
+        if (!spec.has("tls.clients")) {
+            spec = spec.with("tls.clients", spec.has("tls") || !access.tlsSecret.isEmpty() ? "Required" : "Disabled");
+        }
+        if (!spec.has("options.autoCompactionMode") && !spec.has("options.autoCompactionRetention")) {
+            spec = spec.with("options.autoCompactionMode", "periodic").with("options.autoCompactionRetention", "0");
         }
     }
 
@@ -258,7 +279,9 @@ final class MigrationPlan {
         var names = source.listClientServices().stream()
                 .flatMap(service -> listDnsNames(service, spec).stream())
                 .toList();
-        if (spec.has("tls") && spec.text("tls.secrets.server").isEmpty() && !names.isEmpty()) {
+        if (!spec.is("tls.clients", "Disabled")
+                && spec.text("tls.secrets.server").isEmpty()
+                && !names.isEmpty()) {
             spec = spec.with(
                     "tls.extraNames",
                     Stream.concat(spec.texts("tls.extraNames").stream(), names.stream())
@@ -270,7 +293,8 @@ final class MigrationPlan {
     /** The names under which clients reach a Service. */
     static List<String> listDnsNames(Doc service, Doc spec) {
         String name = service.name() + "." + service.text("metadata.namespace");
-        return List.of(service.name(), name, name + ".svc", name + ".svc." + new SpecBounds(spec).readDomain());
+        String domain = Text.or(spec.text("tls.clusterDomain"), "cluster.local").replaceAll("^\\.|\\.$", "");
+        return List.of(service.name(), name, name + ".svc", name + ".svc." + domain);
     }
 
     /** Adds an item to a list, in place of one with the same name. */

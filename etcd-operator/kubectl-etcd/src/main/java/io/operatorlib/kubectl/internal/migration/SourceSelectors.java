@@ -1,5 +1,6 @@
 package io.operatorlib.kubectl.internal.migration;
 
+import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.kubectl.internal.base.Resources;
 import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
@@ -122,19 +123,8 @@ record SourceSelectors(SourceStatefulSet source, String name) {
 
     private static boolean matches(Doc selector, Doc labels) {
         return selector.exists()
-                && labels.fields()
-                        .entrySet()
-                        .containsAll(selector.at("matchLabels").fields().entrySet())
-                && selector.list("matchExpressions").stream().allMatch(expression -> holds(expression, labels));
-    }
-
-    private static boolean holds(Doc expression, Doc labels) {
-        var value = labels.field(expression.text("key"));
-        return switch (expression.text("operator")) {
-            case "In" -> expression.list("values").contains(value);
-            case "NotIn" -> !expression.list("values").contains(value);
-            case "Exists" -> value.exists();
-            default -> !value.exists();
-        };
+                && LabelSelector.of(selector.json().getAsJsonObject())
+                        .matches(key ->
+                                labels.field(key).exists() ? labels.field(key).text() : null);
     }
 }

@@ -513,6 +513,16 @@ class ChangeCommandTest {
     }
 
     @Test
+    void anOmittedStorageDoesNotMeanThatTheMembersHaveNoVolumes() {
+        host.report(DB, "Available", false, "QuorumLost", "");
+        host.set(DB, "spec.storage", Map.of());
+        host.forbidden = "get pods";
+        assertThat(host.expect(1, "restore db --snapshot a.db")).contains("if the members have volumes");
+        host.set(DB, "spec.storage", Map.of("emptyDir", Map.of()));
+        assertThat(host.expect(1, "restore db --snapshot a.db")).contains("the members have no volumes");
+    }
+
+    @Test
     void aListingNeedsNoCertificateOfEtcd() {
         host.set(
                 "cronjobs/nightly-backup",

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the settings of a StatefulSet become in the new EtcdCluster. */
@@ -41,7 +42,7 @@ class MigrationPlanTest {
                 {size: 3, version: '3.5.30', storage: {persistent: {storageClassName: fast, size: 20Gi}},
                  resources: {limits: {memory: 1Gi}}, scheduling: {nodeSelector: {disk: ssd}},
                  options: {quotaBackendBytes: 4294967296, autoCompactionMode: periodic, autoCompactionRetention: 1h,
-                   flags: {log-level: warn}}}"""));
+                   flags: {log-level: warn}}, tls: {clients: Disabled}}"""));
     }
 
     @ParameterizedTest
@@ -68,7 +69,34 @@ class MigrationPlanTest {
     void aCompactionThatWasOffStaysOff() {
         old.configure("{args: ['--auto-compaction-mode=revision', '--auto-compaction-retention=0']}");
         host.expect(0, MIGRATE);
-        assertThat(spec().has("options")).isFalse();
+        assertThat(spec().at("options"))
+                .isEqualTo(Doc.parse("{autoCompactionMode: periodic, autoCompactionRetention: '0'}"));
+    }
+
+    @Test
+    void theManifestOfAPlainClusterStatesThatItHasNeitherTlsNorCompaction() {
+        assertThat(host.expect(0, MIGRATE))
+                .contains("clients: Disabled", "autoCompactionRetention: '0'", "http://fresh-client");
+        assertThat(spec().at("tls")).isEqualTo(Doc.parse("{clients: Disabled}"));
+    }
+
+    @Test
+    void aPartOfTlsTurnsItOnAndARetentionTurnsCompactionOn() {
+        migrateWith("{tls: {clusterDomain: corp}, options: {autoCompactionRetention: 2h}}");
+        assertThat(spec().text("tls.clients")).isEqualTo("Required");
+        assertThat(spec().at("options")).isEqualTo(Doc.parse("{autoCompactionRetention: 2h}"));
+    }
+
+    @Test
+    void aTimeAndADateInTheEditsStayTexts() {
+        var edits = new MigrateCommand.Edits().convert("{start: 22:30, since: 2027-01-05, gone: null}");
+        assertThat(edits).isEqualTo(Doc.parse("{start: '22:30', since: '2027-01-05', gone: null}"));
+    }
+
+    @Test
+    void theVolumesOfARehearsalGoWithItAndItsPrintedManifestDoesNotSaySo() {
+        assertThat(host.expect(0, MIGRATE + " --rehearse")).doesNotContain("retention: Delete");
+        assertThat(spec().text("storage.persistent.retention")).isEqualTo("Delete");
     }
 
     @ParameterizedTest
@@ -117,7 +145,9 @@ class MigrationPlanTest {
     void signedTokensReplaceTheOldKey() {
         old.configure("{args: ['--auth-token=jwt,priv-key=/secrets/key.pem']}");
         migrateWith("{options: {signedTokens: true}}");
-        assertThat(spec().only("options", "pod")).isEqualTo(Doc.parse("{options: {signedTokens: true}}"));
+        assertThat(spec().only("options", "pod"))
+                .isEqualTo(Doc.parse(
+                        "{options: {signedTokens: true, autoCompactionMode: periodic, autoCompactionRetention: '0'}}"));
         assertThat(host.keys("secrets")).containsExactly("secrets/old");
     }
 
@@ -183,16 +213,25 @@ class MigrationPlanTest {
     void aDryRunRefusesWhatTheOperatorWouldRefuse() {
         old.configure("{args: ['--max-request-bytes=1073741824', '--log-level=WARN']}");
         assertThat(host.expect(1, MIGRATE + " --dry-run"))
-                .contains("spec.options.maxRequestBytes must be", "spec.options.flags.log-level must be", "--spec");
+                .contains("spec.options.maxRequestBytes is", "spec.options.flags.log-level must be", "--spec");
         migrateWith("{options: {maxRequestBytes: 128Mi, flags: {log-level: null}}}");
     }
 
-    @Test
-    void aDryRunNamesTheEditsThatOnlyTheOperatorCanJudge() {
-        old.configure("{args: ['--auth-token=jwt,priv-key=/secrets/key.pem', '--log-level=warn']}");
-        assertThat(host.expect(0, MIGRATE + " --dry-run")).doesNotContain("only --rehearse");
-        assertThat(host.expect(0, MIGRATE + " --dry-run --spec {\"options\":{\"flags\":{\"cors\":\"*\"}}}"))
-                .contains("only --rehearse shows whether the operator accepts options.flags.cors.");
+    /** These rules also show that the plugin has all classes that the operator's check needs. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {options: {flags: {unsafe-no-fsync: 'true'}}}                       | it loses data
+            {pod: {template: {spec: {restartPolicy: Never, containers: [{name: etcd, command: [sh], resources: {limits: {memory: 1Gi}}}]}}}} | spec.pod.template
+            {tls: {extraNames: ['old:2379', 'fd00::7']}}                        | extraNames
+            {clientService: {nodePort: 30000}}                                  | nodePort
+            {storage: {persistent: {labels: {app: a}}}}                         | labels
+            {disruptionBudget: {maxUnavailable: 3}}                             | maxUnavailable
+            {maintenance: {defragmentation: {window: {start: '25:00'}}}}        | maintenance
+            {size: many}                                                        | spec.size
+            """)
+    void aDryRunAppliesAllRulesOfTheOperator(String edits, String problem) {
+        assertThat(host.expect(1, List.of("migrate", "old", "--to", "fresh", "--dry-run", "--spec", edits)))
+                .contains("the operator would refuse", problem);
     }
 
     @Test

@@ -32,7 +32,7 @@ public final class ProgramResources {
 
     /**
      * A page of the database has up to four values. A replay holds one page that it reads and one that it writes, which with their
-     * copies makes 14 values, and three eighths of the container's memory are for such objects. The plugin has the same factor.
+     * copies makes 14 values, and three eighths of the container's memory are for such objects.
      */
     private static final int MEMORY_PER_REQUEST = 40;
 

@@ -32,7 +32,7 @@ public final class SpecCheck {
     private static final long SMALLEST_QUOTA = 16 << 20;
     private static final long SMALLEST_REQUEST = 1 << 10;
 
-    /** Above the 100 MiB of the largest public configurations, and below a mistyped unit. The plugin has the same bounds. */
+    /** Above the 100 MiB of the largest public configurations, and below a mistyped unit. */
     public static final long LARGEST_REQUEST = 128 << 20;
 
     /** etcd 3.4 acknowledges a write of 10 MiB, but refuses to read it from its log at the next start (etcd issue 14127). */

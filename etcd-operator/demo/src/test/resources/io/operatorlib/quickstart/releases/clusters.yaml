@@ -112,4 +112,5 @@ spec:
   version: ETCD_VERSION
   storage: {persistent: {size: 8Gi, storageClassName: fast, labels: {team: storage}, annotations: {note: kept}}}
   legacy: {pod: {busyboxImage: busybox}}
+  legacyDefaults: false
   restoreFrom: {volume: {claimName: backups, path: etcd}, file: 2030/db.snapshot}

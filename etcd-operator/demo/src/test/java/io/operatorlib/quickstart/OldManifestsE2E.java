@@ -149,7 +149,7 @@ class OldManifestsE2E {
         awaitBlocked(kubectl, "etcdclusters.", "no-size", "SpecInvalid", "spec.size is missing: set the number");
         awaitBlocked(kubectl, "etcdclusters.", "size-0", "SpecInvalid", "spec.size is missing: set the number");
         awaitBlocked(kubectl, "etcdclusters.", "three-members", "SpecInvalid", "3.2.13", "from 3.4.0 on");
-        awaitBlocked(kubectl, "etcdbackups.", "backup-periodic", "PodNotRunning", "the Job backup-periodic-");
+        awaitBlocked(kubectl, "etcdbackups.", "backup-periodic", "WrongCredentials", "no credentials for S3");
         awaitBlocked(kubectl, "etcdrestores.", "restore-abs", "ClusterMissing", "there is no EtcdCluster example");
         assertThat(kubectl.run("kubectl get pods -l etcd_cluster=tls -o name").text())
                 .isEmpty();

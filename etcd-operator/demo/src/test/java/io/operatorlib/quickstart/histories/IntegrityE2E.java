@@ -139,7 +139,7 @@ final class IntegrityE2E {
                 "db",
                 "size: " + size + ", version: " + installation.versions.get(minor)
                         + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000" + options + "}"
-                        + more);
+                        + PLAIN.spec() + (more.contains("storage:") ? "" : Site.NO_VOLUMES) + more);
         site.awaitAtRest("db", size, PLAIN);
     }
 

@@ -57,7 +57,7 @@ final class LargeValuesE2E {
                 "EtcdCluster",
                 "db",
                 "size: 1, version: " + installation.versions.get(6)
-                        + ", storage: {persistent: {size: 2Gi, retention: Delete}}"
+                        + ", storage: {persistent: {size: 2Gi, retention: Delete}}" + PLAIN.spec()
                         + ", options: {maxRequestBytes: 50Mi, heartbeatIntervalMillis: 500, electionTimeoutMillis: 5000}");
         site.awaitAtRest("db", 1, PLAIN);
         put("a");

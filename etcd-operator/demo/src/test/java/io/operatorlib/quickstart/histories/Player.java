@@ -140,7 +140,9 @@ final class Player {
                 "size: " + history.size() + ", version: " + versions.get(minor)
                         // for busy machines
                         + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000}"
-                        + (history.volumes() ? ", storage: {persistent: {size: 1Gi}}" : "")
+                        + (history.volumes()
+                                ? ", storage: {persistent: {size: 1Gi, retention: Delete}}"
+                                : Site.NO_VOLUMES)
                         + security.spec()
                         + more);
         site.awaitAtRest(name, history.size(), security);
@@ -233,7 +235,10 @@ final class Player {
     /** It has the root user of the cluster, so that its snapshots can be restored. */
     private void foreign(String name) {
         var plain = new Site.Security(false, security.user());
-        site.apply("EtcdCluster", "other", "size: 1, version: " + versions.get(history.minor()) + plain.spec());
+        site.apply(
+                "EtcdCluster",
+                "other",
+                "size: 1, version: " + versions.get(history.minor()) + Site.NO_VOLUMES + plain.spec());
         site.awaitAtRest("other", 1, plain);
         single(name, ", endpoints: ['http://other-client:2379'], userSecret: root", Expected.FOREIGN, Map.of());
     }
@@ -332,7 +337,7 @@ final class Player {
 
     private void secure(Site.Security changed) {
         security = changed;
-        String tls = changed.tls() ? "{\"clients\":\"Required\"}" : "null";
+        String tls = changed.tls() ? "{\"clients\":\"Required\"}" : "{\"clients\":\"Disabled\"}";
         String user = changed.user() ? ",\"userSecret\":\"root\",\"authentication\":{\"enabled\":true}" : "";
         site.admin.edit("db", "{\"tls\":" + tls + user + "}");
         awaitAtRest();

@@ -59,7 +59,7 @@ final class PointInTimeE2E {
 
     @Test
     void aDeletedPrefixComesBackAsItWasASecondEarlier() {
-        create(1, "");
+        create(1, Site.NO_VOLUMES);
         long inSnapshot = put("a", 0);
         backup.start("");
         backup.awaitStored(inSnapshot);
@@ -264,7 +264,8 @@ final class PointInTimeE2E {
                 "EtcdCluster",
                 "db",
                 "size: " + size + ", version: " + installation.versions.get(6)
-                        + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000}" + more);
+                        + ", options: {heartbeatIntervalMillis: 200, electionTimeoutMillis: 2000}" + PLAIN.spec()
+                        + more);
         site.awaitAtRest("db", size, PLAIN);
     }
 

@@ -42,6 +42,7 @@ import testsupport.Await;
 /** One namespace of the local cluster, as the user of a history sees it: resources by their manifests, and etcd by a client. */
 final class Site {
     static final String STORE = "store: {type: S3, path: backups/etcd, secret: s3}";
+    static final String NO_VOLUMES = ", storage: {emptyDir: {}}";
     private static final String GROUP = "etcd.database.coreos.com";
     private static final String PASSWORD = "Schl\u00fcssel$(HOME)";
 
@@ -61,7 +62,7 @@ final class Site {
     record Security(boolean tls, boolean user) {
         /** The fields of the spec, each after a comma. */
         String spec() {
-            return (tls ? ", tls: {clients: Required}" : "")
+            return ", tls: {clients: " + (tls ? "Required" : "Disabled") + "}"
                     + (user ? ", userSecret: root, authentication: {enabled: true}" : "");
         }
     }
@@ -161,7 +162,8 @@ final class Site {
                 + provisioner + ", allowVolumeExpansion: true}");
         admin.edit(
                 "db",
-                "{\"storage\":{\"persistent\":{\"size\":\"" + size + "\",\"storageClassName\":\"" + name + "\"}}}");
+                "{\"storage\":{\"emptyDir\":null,\"persistent\":{\"retention\":\"Delete\",\"size\":\"" + size
+                        + "\",\"storageClassName\":\"" + name + "\"}}}");
         Await.until(
                 "all members have volumes of " + size + " in " + name,
                 () -> members().stream()

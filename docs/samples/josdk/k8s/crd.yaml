@@ -14,5 +14,5 @@ spec:
         openAPIV3Schema:
           type: object
           properties:
-            spec: {type: object, properties: {currency: {type: string}}}
+            spec: {type: object, required: [currency], properties: {currency: {type: string}}}
             status: {type: object, properties: {currency: {type: string}}}

@@ -56,7 +56,8 @@ final class KubeApiServerE2E {
             String older = backUp("first", clients);
             clients.create("tuesday");
 
-            assertThat(restore("to-newest", Site.STORE, clients)).containsExactly("monday");
+            assertThat(restore("to-newest", Site.STORE + ", to: {latest: true}", clients))
+                    .containsExactly("monday");
 
             clients.create("wednesday");
             backUp("second", clients);

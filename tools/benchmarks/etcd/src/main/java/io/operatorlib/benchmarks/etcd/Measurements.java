@@ -103,22 +103,27 @@ public final class Measurements {
         }
     }
 
-    /** The time until each of three voting members serves a linearizable read. */
+    /** The time until each of three voting members serves a linearizable read: with the defaults and without them, in turns. */
     private void create(int rounds) throws Exception {
-        var times = new ArrayList<Duration>();
+        var safe = new ArrayList<Duration>();
+        var plain = new ArrayList<Duration>();
         for (int round = 0; round <= rounds; round++) {
-            String name = "create-" + round;
-            long begin = System.nanoTime();
-            admin.apply(EtcdAdmin.plainCluster(name, 3, programs.etcdVersion()));
-            until("three pods of " + name, () -> admin.endpoints(name).size() == 3);
-            awaitReads(admin.endpoints(name));
-            var time = since(begin);
-            remove(name);
-            if (round > 0) { // the first round warms the JVMs up
-                times.add(time);
-            }
+            safe.add(create("safe-" + round, EtcdAdmin.cluster("safe-" + round, 3, programs.etcdVersion())));
+            plain.add(create("plain-" + round, EtcdAdmin.plainCluster("plain-" + round, 3, programs.etcdVersion())));
         }
-        print(times, "three voters serve");
+        // the first round warms the JVMs up
+        print(safe.subList(1, safe.size()), "three voters serve, with TLS and volumes");
+        print(plain.subList(1, plain.size()), "three voters serve, without both");
+    }
+
+    private Duration create(String name, String manifest) throws Exception {
+        long begin = System.nanoTime();
+        admin.apply(manifest);
+        until("three pods of " + name, () -> admin.endpoints(name).size() == 3);
+        awaitReads(name);
+        var time = since(begin);
+        remove(name);
+        return time;
     }
 
     /** The time from the loss of a member's data until three voting members serve again, for both kinds of loss. */
@@ -156,7 +161,7 @@ public final class Measurements {
                 () -> admin.healthy("replace", 3)
                         && admin.members("replace").stream()
                                 .noneMatch(member -> member.id().equals(lost.id())));
-        awaitReads(admin.endpoints("replace"));
+        awaitReads("replace");
         return since(begin);
     }
 
@@ -184,6 +189,7 @@ public final class Measurements {
 
     private void remove(String name) throws Exception {
         admin.delete(name);
+        admin.deleteClaims(name);
         until("nothing of " + name, () -> admin.cluster(name).isEmpty() && admin.remainingObjects(name) == 0);
     }
 
@@ -195,9 +201,9 @@ public final class Measurements {
                 .count();
     }
 
-    private static void awaitReads(List<String> clientUrls) throws Exception {
-        for (String url : clientUrls) {
-            until("a linearizable read at " + url, () -> MemberAccess.reads(url));
+    private void awaitReads(String name) throws Exception {
+        for (String url : admin.endpoints(name)) {
+            until("a linearizable read at " + url, () -> MemberAccess.reads(url, admin.connect(name)));
         }
     }
 

@@ -59,8 +59,11 @@ spec:
         resources: [etcdclusters]
         scope: "*"
   matchConditions:
+    # The spec may omit the storage, but the operator notes the ID of each cluster with volumes.
     - name: unprotected-with-volumes
-      expression: oldObject.?spec.?storage.?persistent.hasValue() && !oldObject.spec.?deletionProtection.orValue(false)
+      expression: >-
+        (oldObject.?spec.?storage.?persistent.hasValue() || oldObject.metadata.?annotations[?'etcd.database.coreos.com/cluster-id'].hasValue())
+        && !oldObject.?spec.?deletionProtection.orValue(false)
     - name: first-cascading-deletion
       expression: >-
         !has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'
@@ -74,7 +77,7 @@ spec:
         : (oldObject.metadata.generation == 1 || oldObject.metadata.generation == oldObject.?status.?observedGeneration.orValue(0))
   validations:
     - expression: >-
-        oldObject.spec.storage.persistent.?retention.orValue('') == 'Delete' || variables.applied
+        oldObject.?spec.?storage.?persistent.?retention.orValue('') == 'Delete' || variables.applied
         || has(namespaceObject.metadata.deletionTimestamp)
       message: >-
         the operator has not applied the retention yet, so the volumes would be deleted. Try again in a moment.

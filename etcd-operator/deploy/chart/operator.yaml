@@ -649,7 +649,7 @@ optionalObjects:
           scope: "*"
       matchConditions:
       - name: unprotected-with-volumes
-        expression: "oldObject.?spec.?storage.?persistent.hasValue() && !oldObject.spec.?deletionProtection.orValue(false)"
+        expression: "(oldObject.?spec.?storage.?persistent.hasValue() || oldObject.metadata.?annotations[?'etcd.database.coreos.com/cluster-id'].hasValue()) && !oldObject.?spec.?deletionProtection.orValue(false)"
       - name: first-cascading-deletion
         expression: "!has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'"
       variables:
@@ -658,7 +658,7 @@ optionalObjects:
       - name: applied
         expression: "size(variables.reported) > 0 ? variables.reported[0].status == 'True' || variables.reported[0].reason == 'ClaimTerminating' : (oldObject.metadata.generation == 1 || oldObject.metadata.generation == oldObject.?status.?observedGeneration.orValue(0))"
       validations:
-      - expression: "oldObject.spec.storage.persistent.?retention.orValue('') == 'Delete' || variables.applied || has(namespaceObject.metadata.deletionTimestamp)"
+      - expression: "oldObject.?spec.?storage.?persistent.?retention.orValue('') == 'Delete' || variables.applied || has(namespaceObject.metadata.deletionTimestamp)"
         message: "the operator has not applied the retention yet, so the volumes would be deleted. Try again in a moment. If no operator runs, add --cascade=orphan, which keeps the volumes and the pods"
         reason: Forbidden
   - apiVersion: admissionregistration.k8s.io/v1

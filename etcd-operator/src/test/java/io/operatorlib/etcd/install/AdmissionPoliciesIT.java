@@ -158,6 +158,15 @@ final class AdmissionPoliciesIT {
         kubectl("delete etcd/kept").successful();
     }
 
+    @Test
+    void aDeletionCannotOvertakeTheRemovalOfTheWholeStorage() throws Exception {
+        kubectl("create -f", cluster("reverted", SAFE)).successful();
+        kubectl("annotate etcd/reverted etcd.database.coreos.com/cluster-id=1a").successful();
+        kubectl("patch etcd/reverted --type=merge", "--patch=spec: {storage: null}")
+                .successful();
+        assertThat(kubectl("delete etcd/reverted").output()).contains("has not applied the retention");
+    }
+
     /** Creates a namespace with the cluster db and two of its Secrets. */
     private static void createWithSecrets(String namespace) throws Exception {
         kubectl("create namespace", namespace).successful();

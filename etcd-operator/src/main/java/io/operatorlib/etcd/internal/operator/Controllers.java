@@ -28,6 +28,7 @@ import io.operatorlib.etcd.internal.cluster.earlier.RollbackGuard;
 import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
 import io.operatorlib.etcd.internal.cluster.membership.MemberSecrets;
 import io.operatorlib.etcd.internal.cluster.membership.MembershipActionHandler;
+import io.operatorlib.etcd.internal.cluster.membership.Protections;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
@@ -172,7 +173,8 @@ public final class Controllers {
                         image.in(seen),
                         readsNodes ? seen.watched(NodeView.class) : List.of(),
                         observesUploaders));
-        return DeletionProtection.addNoteAndConditions(seen, RollbackGuard.addTo(plan, stated.spec(), seen));
+        plan = RollbackGuard.addTo(Protections.addNote(plan, seen), stated.spec(), seen);
+        return DeletionProtection.addNoteAndConditions(seen, plan);
     }
 
     public static Controller<BackupSpec, BackupStatus> backups(OperatorImage image, Uploaders uploaders) {

@@ -162,7 +162,7 @@ final class SettingsSafety {
     private Optional<Condition> checkUnstated() {
         var spec = view.spec();
         var weaknesses = new ArrayList<String>();
-        if (!spec.statesTls()) {
+        if (!spec.statesTls() || (allowsPlainText() && omitsTls())) {
             weaknesses.add(
                     "the members accept plain text: set spec.tls.clients to Required, or to Disabled if that is meant");
         }
@@ -181,9 +181,13 @@ final class SettingsSafety {
                 : Optional.of(Condition.of(TYPE, false, NOT_STATED, String.join("; ", weaknesses)));
     }
 
+    private boolean omitsTls() {
+        return new RefusedEdits(view.seen(), view.record()).omitsTls();
+    }
+
     private List<String> listNotes() {
         var notes = new ArrayList<String>();
-        if (new RefusedEdits(view.seen(), view.record()).omitsTls()) {
+        if (omitsTls() && !allowsPlainText()) {
             notes.add(
                     "spec.tls is omitted, so the members keep their TLS: only spec.tls.clients: Disabled turns it off");
         }

@@ -35,7 +35,7 @@ record Choices(ClusterView view, List<EarlierCluster> earlier, List<String> reti
         var source = view.spec().restoreFrom();
         boolean otherData = source != null
                 && !Boolean.TRUE.equals(source.optional())
-                && cluster.map().isEmpty()
+                && cluster.map().filter(record -> record.lasts(view.seen())).isEmpty()
                 && expected.isEmpty();
         return cluster.obstacle(view.seen())
                 .or(cluster::doubt)

@@ -43,7 +43,7 @@ public final class DeletionProtection {
         var plan = Plan.<ClusterStatus>withoutStatus();
         for (var part : Part.all(seen)) {
             if (Ownership.isOwn(part.meta(), seen) && !part.meta().deleting()) {
-                plan = plan.patch(part.named(), Map.of("metadata", Ownership.change(part.meta(), seen, false)));
+                plan = plan.patch(part.named(), Map.of("metadata", Ownership.orphan(part.meta(), seen)));
             }
         }
         return plan.warningEvent(

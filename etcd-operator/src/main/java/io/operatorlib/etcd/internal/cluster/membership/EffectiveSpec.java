@@ -1,21 +1,14 @@
 package io.operatorlib.etcd.internal.cluster.membership;
 
 import io.operatorlib.Observed;
+import io.operatorlib.etcd.EtcdOptions;
 import io.operatorlib.etcd.EtcdOptions.CompactionMode;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
-import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
-import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterOptions;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.StorageSpec;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a spec means that omits TLS, the storage or the compaction. A cluster is <em>new</em> while no member of it can have
@@ -25,19 +18,20 @@ import org.jspecify.annotations.Nullable;
  *   <li>A value that the spec states counts, also if it weakens the cluster.
  *   <li>A new cluster gets required TLS, volumes, and an hour of history. With {@code legacyDefaults} it gets none of them. With
  *       {@code restoreFrom} its TLS stays undecided, because the data has clients already; the bootstrap asks the user.
- *   <li>Any other cluster keeps each protection that one of its voting members has. A member that is still joining does not count, so
- *       that the revert of a mistyped StorageClass leads back to the former storage.
+ *   <li>Any other cluster keeps its {@link Protections}.
  * </ol>
  *
  * <p><b>Guarantees.</b> The resource is never written, so a GitOps tool sees no difference, and a later edit of these fields
  * conflicts with no other field manager. A field that is still omitted in the result is a weakness that the user has not chosen.
  */
 public final class EffectiveSpec {
-    /** Four times etcd's default quota, which leaves room for the log and for the copy that a defragmentation makes. */
-    private static final String VOLUME_SIZE = "8Gi";
+    /** Room for the log, and for the copy that a defragmentation makes. */
+    private static final int VOLUME_PER_QUOTA = 4;
+
+    private static final long SMALLEST_VOLUME_GIB = 8;
 
     /** Long enough for a client to resume its watch after an outage. */
-    private static final String HISTORY = "1h";
+    private static final Protections.Compaction HISTORY = new Protections.Compaction(CompactionMode.PERIODIC, "1h");
 
     private EffectiveSpec() {}
 
@@ -47,78 +41,41 @@ public final class EffectiveSpec {
         if (spec.statesTls() && spec.statesStorage() && spec.statesCompaction()) {
             return seen;
         }
-        var record = BootstrapRecord.find(seen).map(BootstrapRecord::read);
+        var map = BootstrapRecord.find(seen);
+        var record = map.map(BootstrapRecord::read);
         var inventory = MemberInventory.of(seen);
-        return seen.withSpec(
-                isNew(record, inventory) ? forNewCluster(spec) : keep(spec, listTemplates(record, inventory)));
+        if (!isNew(spec, record, inventory)) {
+            return seen.withSpec(fillIn(spec, Protections.ofCluster(map, record, inventory)));
+        }
+        return spec.hasLegacyDefaults() ? seen : seen.withSpec(fillIn(spec, chooseForNewCluster(spec)));
     }
 
-    private static boolean isNew(Optional<BootstrapRecord> record, MemberInventory inventory) {
-        return record.map(begun -> begun.wiping() || (begun.restore().isEmpty() && !inventory.mayHaveServed(begun)))
+    /** A restore that has begun without a stated TLS is that of an earlier release, and goes on as it is. */
+    private static boolean isNew(ClusterSpec spec, Optional<BootstrapRecord> record, MemberInventory inventory) {
+        return record.map(begun -> begun.wiping()
+                        || (!inventory.mayHaveServed(begun) && (begun.restore().isEmpty() || spec.statesTls())))
                 .orElse(inventory.names().isEmpty());
     }
 
-    private static ClusterSpec forNewCluster(ClusterSpec spec) {
-        if (spec.hasLegacyDefaults()) {
-            return spec;
-        }
+    private static Protections chooseForNewCluster(ClusterSpec spec) {
+        long quota = Optional.ofNullable(spec.plainOptions())
+                .map(EtcdOptions::quotaBackendBytes)
+                .orElse(0L);
+        long gibibytes =
+                Math.max(SMALLEST_VOLUME_GIB, (long) Math.ceil((double) quota * VOLUME_PER_QUOTA / (1L << 30)));
+        return new Protections(
+                spec.restoreFrom() == null ? TlsSpec.of(TlsSpec.Clients.REQUIRED, null) : null,
+                StorageSpec.ofVolumes(gibibytes + "Gi", null),
+                HISTORY);
+    }
+
+    private static ClusterSpec fillIn(ClusterSpec spec, Protections given) {
+        var compaction = given.compaction();
         return spec.with(
-                spec.statesTls() || spec.restoreFrom() != null
-                        ? spec.tlsSpec()
-                        : TlsSpec.of(TlsSpec.Clients.REQUIRED, null),
-                spec.statesStorage() ? spec.storageSpec() : StorageSpec.ofVolumes(VOLUME_SIZE, null),
-                spec.statesCompaction()
+                spec.statesTls() ? spec.tlsSpec() : given.tls(),
+                spec.statesStorage() ? spec.storageSpec() : given.storage(),
+                spec.statesCompaction() || compaction == null
                         ? spec.options()
-                        : ClusterOptions.withCompaction(spec.options(), CompactionMode.PERIODIC, HISTORY));
-    }
-
-    /** The templates of the voting members; that of the bootstrap if nothing is left of them. */
-    private static List<MemberTemplate> listTemplates(Optional<BootstrapRecord> record, MemberInventory inventory) {
-        var voters = record.map(BootstrapRecord::formed).orElse(List.of());
-        var templates = inventory.names().stream()
-                .filter(name -> voters.isEmpty() || voters.contains(name))
-                .flatMap(name -> inventory.findTemplate(name).stream())
-                .toList();
-        return templates.isEmpty()
-                ? record.map(BootstrapRecord::template).stream().toList()
-                : templates;
-    }
-
-    private static ClusterSpec keep(ClusterSpec spec, List<MemberTemplate> members) {
-        return spec.with(
-                spec.statesTls() ? spec.tlsSpec() : findTls(members),
-                spec.statesStorage() ? spec.storageSpec() : findStorage(members),
-                spec.statesCompaction() ? spec.options() : addCompaction(spec.options(), members));
-    }
-
-    private static @Nullable TlsSpec findTls(List<MemberTemplate> members) {
-        return members.stream()
-                .flatMap(member -> Stream.ofNullable(member.tls()))
-                .min(Comparator.comparing((MemberTls tls) -> tls.clients() != TlsSpec.Clients.REQUIRED)
-                        .thenComparing(tls -> !tls.asksForCertificates()))
-                .map(tls -> new TlsSpec(
-                        tls.clients(), tls.secrets(), tls.requireClientCertificate(), null, null, null, null))
-                .orElse(null);
-    }
-
-    private static @Nullable StorageSpec findStorage(List<MemberTemplate> members) {
-        return members.stream()
-                .flatMap(member -> Stream.ofNullable(member.persistent()))
-                .reduce((one, other) -> StorageSizes.isLess(one.size(), other.size()) ? other : one)
-                .map(volumes -> StorageSpec.ofVolumes(volumes.size(), volumes.storageClassName()))
-                .orElse(null);
-    }
-
-    private static @Nullable ClusterOptions addCompaction(
-            @Nullable ClusterOptions stated, List<MemberTemplate> members) {
-        return members.stream()
-                .filter(MemberTemplate::compacts)
-                .flatMap(member -> Stream.ofNullable(member.options()))
-                .findFirst()
-                .map(options -> ClusterOptions.withCompaction(
-                        stated,
-                        Objects.requireNonNullElse(options.autoCompactionMode(), CompactionMode.PERIODIC),
-                        Objects.requireNonNull(options.autoCompactionRetention())))
-                .orElse(stated);
+                        : ClusterOptions.withCompaction(spec.options(), compaction.mode(), compaction.retention()));
     }
 }

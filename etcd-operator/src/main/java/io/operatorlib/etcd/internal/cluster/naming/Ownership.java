@@ -98,6 +98,12 @@ public final class Ownership {
                 object, owner -> hasName(owner, seen) || owner.kind().equals(CLAIM), added);
     }
 
+    /** The same for an object that is to stay until a user deletes it, whatever happens to the resource and its claims. */
+    public static Map<String, Object> orphan(Meta object, Observed<?, ?> seen) {
+        return replaceOwners(
+                object, owner -> hasName(owner, seen) || owner.kind().equals(CLAIM), List.of());
+    }
+
     private static Map<String, Object> replaceOwners(
             Meta object, Predicate<Meta.Owner> removed, List<V1OwnerReference> added) {
         var owners = new ArrayList<V1OwnerReference>();

@@ -10,6 +10,7 @@ import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
@@ -142,7 +143,7 @@ class OmittedFieldsTest {
         sim.pass(Duration.ofMinutes(3));
         assertThat(templates(site))
                 .singleElement()
-                .matches(member -> member.persistent().storageClassName() == null);
+                .matches(member -> Objects.requireNonNull(member.persistent()).storageClassName() == null);
     }
 
     @Test
@@ -150,7 +151,8 @@ class OmittedFieldsTest {
         var site = shortest();
         site.cluster.editSpec("options", "{\"quotaBackendBytes\":\"8Gi\"}");
         runs(site, 1);
-        assertThat(templates(site).get(0).persistent().size()).isEqualTo("32Gi");
+        assertThat(Objects.requireNonNull(templates(site).get(0).persistent()).size())
+                .isEqualTo("32Gi");
     }
 
     @Test

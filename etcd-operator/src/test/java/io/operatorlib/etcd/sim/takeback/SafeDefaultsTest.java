@@ -13,6 +13,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
@@ -197,7 +198,8 @@ class SafeDefaultsTest {
             site.edit("{\"tls\":{\"clients\":\"Disabled\"}}");
             site.cluster.isChanged("--listen-peer-urls=http://0.0.0.0:2380\"");
             assertThat(template(site).compacts()).isTrue();
-            assertThat(template(site).persistent().size()).isEqualTo("2Gi");
+            assertThat(Objects.requireNonNull(template(site).persistent()).size())
+                    .isEqualTo("2Gi");
             assertThat(Json.text(noted(site), RefusedEdits.FIELDS)).isEqualTo("options,storage");
         });
     }
@@ -250,7 +252,8 @@ class SafeDefaultsTest {
             site.isBack();
             site.cluster.isStable();
             assertThat(template(site).tls()).isNull();
-            assertThat(template(site).persistent().size()).isEqualTo("1Gi");
+            assertThat(Objects.requireNonNull(template(site).persistent()).size())
+                    .isEqualTo("1Gi");
             assertThat(site.kubernetes.list(SECRETS)).isEmpty();
         });
     }

@@ -127,7 +127,7 @@ class MaintenanceE2E {
             admin = shared.namespace(namespace);
             admin.apply(
                     "{apiVersion: etcd.database.coreos.com/v1, kind: EtcdCluster, metadata: {name: db}, spec: {size: 3,"
-                            + " storage: {persistent: {size: 8Gi}}, version: "
+                            + " legacyDefaults: true, storage: {persistent: {size: 8Gi}}, version: "
                             + version + more + "}}");
             await("Ready", "AllServing");
         }

@@ -217,14 +217,16 @@ final class HelmChartIT {
         }
     }
 
-    /** Leaves out rules, dashboards, the strategy and the annotations of the Namespace, on which no value acts, and the order of variables. */
+    /** Leaves out rules, the expressions of policies, dashboards, the strategy and the annotations of the Namespace, on which no value acts, and the order of variables. */
     private List<JsonObject> renderWithoutContents(Path helm, Path chart, String values) throws Exception {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
         var made = objects(run(helm, "template", chart, "-nshop", "-f", file).successful());
         for (JsonObject object : made) {
             object.remove("rules");
             object.remove("data");
-            Json.object(object, "spec").remove("strategy");
+            Json.object(object, "spec")
+                    .keySet()
+                    .removeAll(List.of("strategy", "matchConditions", "variables", "validations"));
             if (Json.text(object, "kind").equals("Namespace")) {
                 Json.object(object, "metadata").remove("annotations");
             }

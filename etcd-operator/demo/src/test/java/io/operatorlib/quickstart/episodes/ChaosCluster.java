@@ -150,7 +150,9 @@ final class ChaosCluster implements AutoCloseable {
         var admin = new EtcdAdmin(api, name);
         admin.open();
         admin.apply(EtcdAdmin.plainCluster(name, size, version)
-                + (persistent ? "  storage: {persistent: {size: " + (DISK_BYTES >> 20) + "Mi}}\n" : ""));
+                + (persistent
+                        ? "  storage: {persistent: {size: " + (DISK_BYTES >> 20) + "Mi, retention: Delete}}\n"
+                        : ""));
         return new EtcdAdmin(observer, name, reach);
     }
 

@@ -44,7 +44,7 @@ class MonitoringE2E {
             apiVersion: etcd.database.coreos.com/v1
             kind: EtcdCluster
             metadata: {name: tls}
-            spec: {size: 1, version: "%1$s", tls: {clients: Required}}
+            spec: {size: 1, version: "%1$s", tls: {clients: Required}, legacyDefaults: true}
             ---
             apiVersion: etcd.database.coreos.com/v1
             kind: EtcdCluster

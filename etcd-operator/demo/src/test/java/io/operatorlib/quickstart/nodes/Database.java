@@ -40,7 +40,7 @@ final class Database implements AutoCloseable {
         teller.chapter(namespace);
         admin.apply("""
                     {apiVersion: etcd.database.coreos.com/v1, kind: EtcdCluster, metadata: {name: db},
-                     spec: {size: %d, version: %s, storage: {persistent: %s}%s}}""".formatted(size, OnCluster.version(BuildOutput.file("etcd-operator")), volumes, fields));
+                     spec: {size: %d, version: %s, legacyDefaults: true, storage: {persistent: %s}%s}}""".formatted(size, OnCluster.version(BuildOutput.file("etcd-operator")), volumes, fields));
         await("it serves", () -> admin.healthy("db", size) && condition("Ready").startsWith("AllServing"));
     }
 

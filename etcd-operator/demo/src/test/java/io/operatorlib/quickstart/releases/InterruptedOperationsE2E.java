@@ -132,10 +132,11 @@ class InterruptedOperationsE2E {
             this.release = release;
             this.name = name;
             this.size = size;
-            create(
-                    "EtcdCluster",
-                    "{size: %d, version: %s, storage: {persistent: {size: 1Gi}}}"
-                            .formatted(size, BuildOutput.programs().etcds().lastKey()));
+            // both releases read this spec in the same way, and admit a writer in plain text
+            create("EtcdCluster", """
+                    {size: %d, version: %s, tls: {clients: Optional}, storage: {persistent: {size: 1Gi, retention: Delete}},
+                       options: {autoCompactionMode: periodic, autoCompactionRetention: '0'}}""".formatted(
+                            size, BuildOutput.programs().etcds().lastKey()));
         }
 
         private void create(String kind, String spec) throws Exception {

@@ -260,9 +260,11 @@ class OperatorUpgradeE2E {
                         List.of("spec", "data", "metadata.uid", "metadata.finalizers", "metadata.deletionTimestamp")) {
                     state.put(name + " " + field, String.valueOf(Json.at(object, field.split("\\.", -1))));
                 }
-                // a reference to itself only holds the object until the cleanup has ended
+                // A reference to itself only holds the object until the cleanup has ended. One to a claim only prolongs
+                // its life.
                 List<JsonObject> owners = Json.objects(object, "metadata", "ownerReferences").stream()
                         .filter(owner -> !Json.text(owner, "uid").equals(Json.uid(object)))
+                        .filter(owner -> !Json.text(owner, "kind").equals("PersistentVolumeClaim"))
                         .toList();
                 state.put(name + " owners", owners.toString());
                 Json.objects(object, "status", "containerStatuses")

@@ -73,9 +73,9 @@ class TlsE2E {
         var writer = LoadWriter.paced("load/", () -> admin.endpoints("db"), this::client);
         Await.until("an application writes", () -> writer.acknowledged() > 100);
         writer.forgetGaps();
-        for (String clients : new String[] {"{\"clients\":\"Optional\"}", "{\"clients\":\"Required\"}", "null"}) {
-            admin.edit("db", "{\"tls\":" + clients + "}");
-            String encrypted = clients.contains("Required") ? "True" : clients.equals("null") ? "" : "False";
+        for (String clients : new String[] {"Optional", "Required", "Disabled"}) {
+            admin.edit("db", "{\"tls\":{\"clients\":\"" + clients + "\"}}");
+            String encrypted = clients.contains("Required") ? "True" : clients.equals("Disabled") ? "" : "False";
             Await.until(
                     "the members have " + clients,
                     () -> encrypted().equals(encrypted) && isAtRest(),

@@ -44,21 +44,21 @@
 
     <!-- protobuf uses sun.misc.Unsafe, of which a Java of 24 or later complains; an older one knows no such option -->
     <unsafe.allowed>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</unsafe.allowed>
-    <archunit.version>1.5.0</archunit.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <azure-blob.version>12.35.0</azure-blob.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <azure-blob.version>12.37.3</azure-blob.version>
     <!-- 0.15 needs a newer protobuf than client-java brings -->
     <cel.version>0.14.0</cel.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <errorprone.version>2.42.0</errorprone.version>
     <!-- that of JOSDK -->
     <fabric8.version>7.5.2</fabric8.version>
-    <google-api-client.version>2.9.2</google-api-client.version>
-    <google-auth.version>1.57.0</google-auth.version>
-    <google-storage.version>v1-rev20260524-2.0.0</google-storage.version>
+    <google-api-client.version>2.9.4</google-api-client.version>
+    <google-auth.version>1.61.0</google-auth.version>
+    <google-storage.version>v1-rev20261117-2.9.4</google-storage.version>
     <graalvm.version>25.0.2</graalvm.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <jimfs.version>1.3.1</jimfs.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <josdk.version>5.2.3</josdk.version>
     <kotlin.version>2.4.21</kotlin.version>
     <!-- that of OkHttp's kotlin-stdlib -->
@@ -66,26 +66,26 @@
     <luaj.version>3.0.1</luaj.version>
     <!-- newer ones export other series (PrometheusNamesTest), and have overloads that ForbiddenCallsTest refuses -->
     <micrometer.version>1.15.12</micrometer.version>
-    <msal4j.version>1.23.1</msal4j.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <msal4j.version>1.26.1</msal4j.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <picocli.version>4.7.7</picocli.version>
     <quarkus.version>3.33.2</quarkus.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
 
-    <compiler-plugin.version>3.14.1</compiler-plugin.version>
-    <exec-plugin.version>3.6.2</exec-plugin.version>
+    <compiler-plugin.version>3.16.0</compiler-plugin.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <jacoco.version>0.8.15</jacoco.version>
-    <jar-plugin.version>3.5.0</jar-plugin.version>
-    <jib.version>3.5.1</jib.version>
+    <jar-plugin.version>3.5.1</jar-plugin.version>
+    <jib.version>3.5.4</jib.version>
     <native-plugin.version>1.1.18</native-plugin.version>
-    <resources-plugin.version>3.3.1</resources-plugin.version>
-    <surefire.version>3.6.1</surefire.version>
+    <resources-plugin.version>3.5.0</resources-plugin.version>
+    <surefire.version>3.7.0</surefire.version>
 
     <!-- a library sets the name that its jar has on the module path -->
     <module.name/>
@@ -270,14 +270,6 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <configuration>
-            <!-- or each build but the first warns of the jars that it replaces -->
-            <silent>true</silent>
-          </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-invoker-plugin</artifactId>
           <version>3.9.1</version>
         </plugin>
@@ -340,7 +332,7 @@
                   <message>operator-lib builds on a JDK 17 or newer.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <!-- no test dependency may lower a library below the version that users get -->
                 <requireUpperBoundDeps>

@@ -13,7 +13,7 @@ on:
         required: true
       java:
         type: string
-        default: "17"
+        default: "25"
       graalvm:
         description: Whether the script needs GRAALVM_HOME
         type: boolean
@@ -33,8 +33,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.minutes }}
     container:
-      # Kubernetes 1.37 is built from its module, which needs Go 1.26.
-      image: golang:1.26-bookworm
+      # Kubernetes 1.37 is built from its module.
+      image: golang:1.27-bookworm
       # Tests mount file systems, create namespaces and cgroups, and leave processes for an init to reap.
       options: --privileged --init --cgroupns=host --shm-size=1g
       # containerd cannot put its overlay file systems on the container's own
@@ -75,6 +75,10 @@ jobs:
         with:
           distribution: temurin
           java-version: ${{ inputs.java }}
+      - run: tools/programs/maven-program >> "$GITHUB_PATH"
+      - uses: actions/setup-python@v7
+        with:
+          python-version: "3.15"
       - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba

@@ -14,7 +14,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - run: tools/programs/maven-program >> "$GITHUB_PATH"
       - uses: actions/setup-go@v7
         with:
           go-version: stable

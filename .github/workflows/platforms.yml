@@ -27,8 +27,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - run: tools/programs/maven-program >> "$GITHUB_PATH"
       - run: mvn -B -ntp --fail-at-end verify
       - name: Generate, test and package a project
         if: ${{ !cancelled() }}

@@ -15,6 +15,8 @@ jobs:
     uses: ./.github/workflows/debian.yml
     with:
       command: tools/release --check
+      # the image for the other architecture is made of Debian's JDK
+      java: "17"
       name: release
       result: target/release
   publish:
@@ -37,10 +39,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           server-id: release
           server-username: MAVEN_USER
           server-password: MAVEN_PASSWORD
+      - run: tools/programs/maven-program >> "$GITHUB_PATH"
       - name: Refuse a tag that was released before
         run: |
           released=$(gh api --paginate "repos/$GITHUB_REPOSITORY/releases" --jq '.[].tag_name')

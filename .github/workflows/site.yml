@@ -21,11 +21,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - run: tools/programs/maven-program >> "$GITHUB_PATH"
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - id: pages
         uses: actions/configure-pages@v6
       - run: tools/site build

@@ -34,12 +34,12 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <client-java.version>27.0.1</client-java.version>
     <guava.version>33.8.0-jre</guava.version>
-    <immutables.version>2.12.2</immutables.version>
+    <immutables.version>2.12.3</immutables.version>
     <immutables-gson.version>2.12.1</immutables-gson.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
-    <logback.version>1.6.8</logback.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <logback.version>1.6.10</logback.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- the versions with which client-java is built -->
     <gson.version>2.14.0</gson.version>
@@ -48,8 +48,8 @@
     <snakeyaml.version>2.6</snakeyaml.version>
 
     <clean-plugin.version>3.5.0</clean-plugin.version>
-    <dependency-plugin.version>3.9.0</dependency-plugin.version>
-    <spotless.version>3.11.0</spotless.version>
+    <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <spotless.version>3.12.0</spotless.version>
 
     <!-- the publisher sets these for -Prelease -->
     <release.developer/>

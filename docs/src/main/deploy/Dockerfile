@@ -1,4 +1,4 @@
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 COPY target/lib /app/lib
 COPY target/classes /app/classes
 USER 65532:65532

@@ -1,5 +1,5 @@
 # First run: mvn -Papp package
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 WORKDIR /app
 COPY target/app/lib lib
 COPY target/app/classes.lst target/app/*.args ./

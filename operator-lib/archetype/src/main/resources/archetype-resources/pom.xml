@@ -168,7 +168,7 @@
         <version>@jib.version@</version>
         <configuration>
           <from>
-            <image>eclipse-temurin:17-jre</image>
+            <image>eclipse-temurin:25-jre</image>
           </from>
           <to>
             <image>${image}</image>

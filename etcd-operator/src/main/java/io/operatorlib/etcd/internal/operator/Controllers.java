@@ -1,5 +1,9 @@
 package io.operatorlib.etcd.internal.operator;
 
+import java.util.TreeMap;
+import java.util.Map;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -173,8 +177,22 @@ public final class Controllers {
                         image.in(seen),
                         readsNodes ? seen.watched(NodeView.class) : List.of(),
                         observesUploaders));
-        plan = RollbackGuard.addTo(Protections.addNote(plan, seen), stated.spec(), seen);
-        return DeletionProtection.addNoteAndConditions(seen, plan);
+        var inventory = MemberInventory.of(seen);
+        return DeletionProtection.addNoteAndConditions(seen, inventory, noteProtections(stated.spec(), seen, inventory).and(plan));
+    }
+
+    /** Writes into the bootstrap record what omitted fields stand for. A refusal stops no other step. */
+    private static Plan<ClusterStatus> noteProtections(
+            ClusterSpec stated, Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory) {
+        var none = Plan.<ClusterStatus>withoutStatus();
+        var map = BootstrapRecord.find(seen).orElse(null);
+        if (map == null) {
+            return none;
+        }
+        var record = BootstrapRecord.read(map);
+        var changes = new TreeMap<>(RollbackGuard.findChanges(map, record, stated, seen));
+        changes.putAll(Protections.findNote(map, record, inventory, seen.spec()));
+        return changes.isEmpty() ? none : none.independently(none.patch(map, Map.of("metadata", Map.of("annotations", changes))));
     }
 
     public static Controller<BackupSpec, BackupStatus> backups(OperatorImage image, Uploaders uploaders) {

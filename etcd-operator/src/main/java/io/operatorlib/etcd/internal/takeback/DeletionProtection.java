@@ -58,21 +58,16 @@ public final class DeletionProtection {
 
     /** Adds the changes of the {@link ClusterNote}, and the conditions that tell what a deletion would keep. */
     public static Plan<ClusterStatus> addNoteAndConditions(
-            Observed<ClusterSpec, ClusterStatus> seen, Plan<ClusterStatus> plan) {
-        var whole = BootstrapRecord.find(seen)
-                .filter(any -> !seen.spec().isPaused())
-                .map(BootstrapRecord::read)
-                .filter(BootstrapRecord::hasFormed)
+            Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Plan<ClusterStatus> plan) {
+ var found = BootstrapRecord.find(seen).map(BootstrapRecord::read);
+ var whole = found.filter(any -> !seen.spec().isPaused()).filter(BootstrapRecord::hasFormed)
                 .map(record -> ClusterNote.findChanges(seen, record))
                 .filter(changes -> !changes.isEmpty())
                 .map(changes ->
                         plan.patch(Ownership.toObject(seen.meta()), Map.of("metadata", Map.of("annotations", changes))))
                 .orElse(plan);
-        if (plan.status() != null && seen.spec().persistent()) {
-            var inventory = MemberInventory.of(seen);
-            if (ClaimUpkeep.areKept(seen.spec(), BootstrapRecord.find(seen).map(BootstrapRecord::read), inventory)) {
-                whole = whole.condition(ClaimUpkeep.reportRetention(seen, TerminatingClaims.of(seen, inventory)));
-            }
+        if (plan.status() != null && seen.spec().persistent() && ClaimUpkeep.areKept(seen.spec(), found, inventory)) {
+            whole = whole.condition(ClaimUpkeep.reportRetention(seen, TerminatingClaims.of(seen, inventory)));
         }
         return plan.status() != null && seen.spec().isProtected() ? whole.condition(advice(seen.meta())) : whole;
     }

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.earlier;
 
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
@@ -29,35 +30,25 @@ public final class RollbackGuard {
     private RollbackGuard() {}
 
     /**
-     * Puts the change of the record before a plan, if one is due.
+     * The annotations of the record that have to change. A null value removes one.
      *
      * @param stated the spec as the user wrote it
      * @param seen with the effective spec
      */
-    public static Plan<ClusterStatus> addTo(
-            Plan<ClusterStatus> plan, ClusterSpec stated, Observed<ClusterSpec, ClusterStatus> seen) {
-        var map = BootstrapRecord.find(seen);
-        if (map.isEmpty()) {
-            return plan;
-        }
-        var present = Ownership.meta(map.get().getMetadata()).annotations();
+    public static Map<String, String> findChanges(
+            V1ConfigMap map, BootstrapRecord record, ClusterSpec stated, Observed<ClusterSpec, ?> seen) {
+        var present = Ownership.meta(map.getMetadata()).annotations();
         var omitted = findOmitted(stated, seen.spec());
         if (omitted.isEmpty() && !present.containsKey(RefusedEdits.OMITTED)) {
-            return plan;
-        }
-        var record = BootstrapRecord.read(map.get());
+ return Map.of();
+ }
         var changes = new TreeMap<>(new RefusedEdits(seen, record).holdOmitted(omitted));
         var template = addProtections(record.template(), omitted, seen.spec());
         if (record.hasFormed() && !template.equals(record.template())) {
-            changes.putAll(BootstrapRecord.replaceTemplate(map.get(), template));
+            changes.putAll(BootstrapRecord.replaceTemplate(map, template));
         }
         changes.entrySet().removeIf(change -> Objects.equals(change.getValue(), present.get(change.getKey())));
-        return changes.isEmpty()
-                ? plan
-                : Plan.<ClusterStatus>withoutStatus()
-                        .independently(Plan.<ClusterStatus>withoutStatus()
-                                .patch(map.get(), Map.of("metadata", Map.of("annotations", changes))))
-                        .and(plan);
+        return changes;
     }
 
     private static Set<String> findOmitted(ClusterSpec stated, ClusterSpec effective) {

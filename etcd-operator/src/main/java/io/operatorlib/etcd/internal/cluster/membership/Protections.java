@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.membership;
 
+import java.util.Map;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
@@ -76,32 +77,23 @@ public record Protections(
     }
 
     /**
-     * Adds the change of the note to a plan, if one is due.
+     * The note for the record, as annotations; none if it has that note already, or if the members do not agree.
      *
-     * @param seen with the effective spec
+     * @param spec the effective spec
      */
-    public static Plan<ClusterStatus> addNote(Plan<ClusterStatus> plan, Observed<ClusterSpec, ClusterStatus> seen) {
-        var map = BootstrapRecord.find(seen);
-        var record = map.map(BootstrapRecord::read).filter(BootstrapRecord::hasFormed);
-        if (record.isEmpty()) {
-            return plan;
-        }
-        var templates = listTemplates(record, MemberInventory.of(seen));
+    public static Map<String, String> findNote(
+            V1ConfigMap map, BootstrapRecord record, MemberInventory inventory, ClusterSpec spec) {
+        var templates = listTemplates(Optional.of(record), inventory);
         var agreed = templates.stream().map(Protections::of).distinct().toList();
-        if (agreed.size() != 1 || templates.stream().anyMatch(Protections::isChangingTls)) {
-            return plan;
-        }
-        var noted = readNote(map.orElseThrow(), record.get());
-        var declared = seen.spec().tls();
+        if (!record.hasFormed() || agreed.size() != 1 || templates.stream().anyMatch(Protections::isChangingTls)) {
+ return Map.of();
+ }
+        var noted = readNote(map, record);
+ var declared = spec.tls();
         boolean usable =
                 declared != null && ClientAccessCheck.nameProblems(declared).isEmpty();
         var present = agreed.get(0).withNamesOf(usable ? declared : noted.tls);
-        return present.equals(noted)
-                ? plan
-                : Plan.<ClusterStatus>withoutStatus()
-                        .independently(Plan.<ClusterStatus>withoutStatus()
-                                .patch(map.orElseThrow(), BootstrapRecord.annotate(NOTE, GSON.toJson(present))))
-                        .and(plan);
+        return present.equals(noted) ? Map.of() : Map.of(NOTE, GSON.toJson(present));
     }
 
     private static Protections readNote(V1ConfigMap map, BootstrapRecord record) {

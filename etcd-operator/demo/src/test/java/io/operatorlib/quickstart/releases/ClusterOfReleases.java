@@ -1,5 +1,6 @@
 package io.operatorlib.quickstart.releases;
 
+import io.operatorlib.quickstart.EtcdAdmin;
 import com.google.common.io.Closer;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Deployment;
@@ -125,6 +126,11 @@ final class ClusterOfReleases implements AutoCloseable {
                 .env("IMAGE", release.image())
                 .run()
                 .successful();
+    }
+
+    /** Manages the clusters of the namespace {@code default}. */
+    EtcdAdmin admin() {
+        return new EtcdAdmin(server.api());
     }
 
     JsonObject get(String resource) {

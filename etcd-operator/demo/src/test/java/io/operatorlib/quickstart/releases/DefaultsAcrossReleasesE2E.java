@@ -1,5 +1,6 @@
 package io.operatorlib.quickstart.releases;
 
+import io.operatorlib.quickstart.WriteLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -35,6 +36,22 @@ class DefaultsAcrossReleasesE2E {
 
     /** The earlier release leaves these alone, because their specs have {@code Disabled} or {@code legacyDefaults}. */
     private static final List<String> UNREADABLE = List.of("coreos", "volatile", "open");
+
+    private static final String BACK_UP_AND_DELETE = """
+            kubectl create -f - <<END
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: backups}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            ---
+            apiVersion: etcd.database.coreos.com/v1
+            kind: EtcdBackup
+            metadata: {name: last}
+            spec: {cluster: db, volume: {claimName: backups}}
+            END
+            kubectl wait etcdbackup/last --for=condition=Ready --timeout=3m
+            kubectl delete etcdbackup/last etcdcluster/db --timeout=3m
+            """;
 
     private ClusterOfReleases cluster;
     private String version;
@@ -90,6 +107,41 @@ class DefaultsAcrossReleasesE2E {
                     .containsExactly("shortest-ca", "shortest-client");
             assertThat(list("persistentvolumeclaims", "shortest")).hasSize(1);
             assertThat(list("persistentvolumeclaims", "production")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aPlainClusterThatIsRebuiltFromGitAndItsBackupAsksBeforeItLocksItsClientsOut(@TempDir Path folder) throws Exception {
+        try (var started = new ClusterOfReleases(folder, Programs.helm4())) {
+            cluster = started;
+            version = BuildOutput.programs().etcds().lastKey();
+            Release earlier = cluster.add("earlier", Releases.named("0.6.0").checkout());
+            Release today = cluster.add("today", Checkout.ROOT);
+            cluster.run(earlier, OperatorUpgradeE2E.FIRST_APPLY);
+            cluster.startNode(earlier);
+            cluster.startGarbageCollector();
+            cluster.awaitOperator(earlier);
+            write(earlier, "create", "v1", "db", "");
+            awaitSettled("db");
+            var plainClient = new WriteLog(() -> cluster.admin().endpoints("db"));
+            plainClient.write("before the backup");
+            cluster.run(earlier, BACK_UP_AND_DELETE);
+            Await.until("its pods are gone", () -> list("pods", "db").isEmpty());
+            cluster.run(today, OperatorUpgradeE2E.command("Upgrade the operator", /* helm= */ false));
+            cluster.awaitOperator(today);
+
+            String source = ", restoreFrom: {volume: {claimName: backups}, to: {latest: true}}";
+            write(today, "create", "v1", "db", source);
+            Await.until(
+                    "it asks",
+                    () -> Conditions.describe(cluster.get(CLUSTERS + "db"), "Ready").matches(".*spec.tls.clients.*Required.*Disabled.*"),
+                    () -> cluster.get(CLUSTERS + "db"));
+            assertThat(list("pods", "db")).isEmpty();
+
+            write(today, "replace", "v1", "db", source + ", tls: {clients: Disabled}");
+            awaitSettled("db");
+            plainClient.write("after the rebuild");
+            plainClient.assertCompleteOnEveryMember();
         }
     }
 

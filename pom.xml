@@ -547,7 +547,8 @@
             <executions>
               <execution>
                 <id>licence</id>
-                <phase>prepare-package</phase>
+                <!-- this early, because the compiler warns if a module with only tests has no folder of classes -->
+                <phase>process-resources</phase>
                 <goals>
                   <goal>copy-resources</goal>
                 </goals>

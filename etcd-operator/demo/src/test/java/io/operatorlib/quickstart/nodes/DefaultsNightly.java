@@ -9,7 +9,6 @@ import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.quickstart.OnCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,8 @@ class DefaultsNightly {
         Path operator = BuildOutput.file("etcd-operator");
         try (var cluster = RealCluster.withOperator(folder)) {
             var admin = cluster.namespace("shop");
-            Path manifest = Files.writeString(folder.resolve("db.yaml"), EtcdAdmin.cluster("db", 3, OnCluster.version(operator)));
+            Path manifest = Files.writeString(
+                    folder.resolve("db.yaml"), EtcdAdmin.cluster("db", 3, OnCluster.version(operator)));
             cluster.kubectl(IN_SHOP + "apply -f " + manifest);
             awaitServing(admin);
             String certificate = cluster.kubectl(CERTIFICATE);
@@ -59,9 +59,11 @@ class DefaultsNightly {
     private static void assertThatAStrangerGetsNothing(RealCluster cluster, EtcdAdmin admin, String version) {
         assertThat(admin.endpoints("db")).hasSize(4).noneMatch(url -> MemberAccess.reads(url.replace("https", "http")));
         for (String scheme : new String[] {"http", "https"}) {
-            var answer = cluster.run(IN_SHOP + "run " + scheme + " --rm -i --restart=Never --image=quay.io/coreos/etcd:v" + version
-                    + " --command -- /usr/local/bin/etcdctl --endpoints=" + scheme + "://db-client:2379 --insecure-skip-tls-verify"
-                    + " get key/ --prefix --limit=1");
+            var answer = cluster.run(
+                    IN_SHOP + "run " + scheme + " --rm -i --restart=Never --image=quay.io/coreos/etcd:v" + version
+                            + " --command -- /usr/local/bin/etcdctl --endpoints=" + scheme
+                            + "://db-client:2379 --insecure-skip-tls-verify"
+                            + " get key/ --prefix --limit=1");
             assertThat(answer.transcript()).contains("deadline exceeded").doesNotContain("key/0");
         }
     }

@@ -1,6 +1,5 @@
 package io.operatorlib.quickstart.releases;
 
-import io.operatorlib.quickstart.EtcdAdmin;
 import com.google.common.io.Closer;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Deployment;
@@ -10,6 +9,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.quickstart.BuildOutput;
+import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LocalPrograms;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.cluster.LocalNode;

@@ -1,12 +1,12 @@
 package io.operatorlib.quickstart.releases;
 
-import io.operatorlib.quickstart.WriteLog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.quickstart.BuildOutput;
 import io.operatorlib.quickstart.Conditions;
+import io.operatorlib.quickstart.WriteLog;
 import io.operatorlib.quickstart.releases.ClusterOfReleases.Release;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,7 +111,8 @@ class DefaultsAcrossReleasesE2E {
     }
 
     @Test
-    void aPlainClusterThatIsRebuiltFromGitAndItsBackupAsksBeforeItLocksItsClientsOut(@TempDir Path folder) throws Exception {
+    void aPlainClusterThatIsRebuiltFromGitAndItsBackupAsksBeforeItLocksItsClientsOut(@TempDir Path folder)
+            throws Exception {
         try (var started = new ClusterOfReleases(folder, Programs.helm4())) {
             cluster = started;
             version = BuildOutput.programs().etcds().lastKey();
@@ -134,7 +135,8 @@ class DefaultsAcrossReleasesE2E {
             write(today, "create", "v1", "db", source);
             Await.until(
                     "it asks",
-                    () -> Conditions.describe(cluster.get(CLUSTERS + "db"), "Ready").matches(".*spec.tls.clients.*Required.*Disabled.*"),
+                    () -> Conditions.describe(cluster.get(CLUSTERS + "db"), "Ready")
+                            .matches(".*spec.tls.clients.*Required.*Disabled.*"),
                     () -> cluster.get(CLUSTERS + "db"));
             assertThat(list("pods", "db")).isEmpty();
 

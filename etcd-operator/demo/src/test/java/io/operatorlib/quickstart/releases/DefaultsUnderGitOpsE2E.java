@@ -67,7 +67,9 @@ class DefaultsUnderGitOpsE2E {
                 argo.write("db/etcd.yaml", manifest + "# " + argo.run("git rev-parse HEAD"));
                 argo.commit();
                 String commit = argo.run("git rev-parse HEAD").strip();
-                argo.await("the commit is compared", () -> Json.text(argo.status("db"), "sync", "revision").equals(commit));
+                argo.await(
+                        "the commit is compared",
+                        () -> Json.text(argo.status("db"), "sync", "revision").equals(commit));
                 argo.awaitHealthy("db");
             });
         }
@@ -79,7 +81,8 @@ class DefaultsUnderGitOpsE2E {
         Files.writeString(templates.resolveSibling("Chart.yaml"), "{apiVersion: v2, name: app, version: 1.0.0}");
         Sync helm = manifest -> {
             Files.writeString(templates.resolve("etcd.yaml"), manifest);
-            cluster.run(today, manifest.isEmpty() ? "helm uninstall db --wait" : "helm upgrade --install db ../app --wait");
+            cluster.run(
+                    today, manifest.isEmpty() ? "helm uninstall db --wait" : "helm upgrade --install db ../app --wait");
         };
         helm.to(shortest);
         play(helm);
@@ -98,12 +101,16 @@ class DefaultsUnderGitOpsE2E {
             for (String manifest : List.of(shortest, shortest + STATED, shortest)) {
                 sync.to(manifest);
                 awaitServing();
-                assertThat(Json.object(admin.cluster("db").orElseThrow(), "spec").has("tls")).isEqualTo(manifest.contains("tls"));
+                assertThat(Json.object(admin.cluster("db").orElseThrow(), "spec")
+                                .has("tls"))
+                        .isEqualTo(manifest.contains("tls"));
                 assertThat(listPods()).isEqualTo(pods);
             }
 
             sync.to("");
-            Await.until("it is pruned", () -> admin.cluster("db").isEmpty() && admin.pods("db").isEmpty());
+            Await.until(
+                    "it is pruned",
+                    () -> admin.cluster("db").isEmpty() && admin.pods("db").isEmpty());
             sync.to(shortest);
             awaitServing();
             long before = writer.acknowledged();
@@ -117,7 +124,8 @@ class DefaultsUnderGitOpsE2E {
                 "the present spec is served",
                 () -> admin.healthy("db", 1)
                         && admin.cluster("db")
-                                .filter(db -> Json.number(0, db, "status", "observedGeneration") == Json.number(0, db, "metadata", "generation"))
+                                .filter(db -> Json.number(0, db, "status", "observedGeneration")
+                                        == Json.number(0, db, "metadata", "generation"))
                                 .isPresent(),
                 () -> admin.cluster("db"));
     }

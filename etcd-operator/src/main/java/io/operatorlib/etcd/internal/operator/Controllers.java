@@ -1,9 +1,5 @@
 package io.operatorlib.etcd.internal.operator;
 
-import java.util.TreeMap;
-import java.util.Map;
-import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
-import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
@@ -28,8 +24,10 @@ import io.operatorlib.etcd.internal.backup.Backups;
 import io.operatorlib.etcd.internal.backup.KeyReport;
 import io.operatorlib.etcd.internal.backup.SnapshotRequest;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.earlier.RollbackGuard;
 import io.operatorlib.etcd.internal.cluster.membership.EffectiveSpec;
+import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
 import io.operatorlib.etcd.internal.cluster.membership.MemberSecrets;
 import io.operatorlib.etcd.internal.cluster.membership.MembershipActionHandler;
 import io.operatorlib.etcd.internal.cluster.membership.Protections;
@@ -71,7 +69,9 @@ import io.operatorlib.etcd.internal.takeback.DeletionProtection;
 import io.operatorlib.etcd.internal.takeback.ReturnedBackups;
 import io.operatorlib.etcd.internal.takeback.TakeBack;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The controllers of the operator, one for each kind of custom resource. For each kind, one method declares what the controller
@@ -178,7 +178,8 @@ public final class Controllers {
                         readsNodes ? seen.watched(NodeView.class) : List.of(),
                         observesUploaders));
         var inventory = MemberInventory.of(seen);
-        return DeletionProtection.addNoteAndConditions(seen, inventory, noteProtections(stated.spec(), seen, inventory).and(plan));
+        return DeletionProtection.addNoteAndConditions(
+                seen, inventory, noteProtections(stated.spec(), seen, inventory).and(plan));
     }
 
     /** Writes into the bootstrap record what omitted fields stand for. A refusal stops no other step. */
@@ -192,7 +193,9 @@ public final class Controllers {
         var record = BootstrapRecord.read(map);
         var changes = new TreeMap<>(RollbackGuard.findChanges(map, record, stated, seen));
         changes.putAll(Protections.findNote(map, record, inventory, seen.spec()));
-        return changes.isEmpty() ? none : none.independently(none.patch(map, Map.of("metadata", Map.of("annotations", changes))));
+        return changes.isEmpty()
+                ? none
+                : none.independently(none.patch(map, Map.of("metadata", Map.of("annotations", changes))));
     }
 
     public static Controller<BackupSpec, BackupStatus> backups(OperatorImage image, Uploaders uploaders) {

@@ -59,8 +59,9 @@ public final class DeletionProtection {
     /** Adds the changes of the {@link ClusterNote}, and the conditions that tell what a deletion would keep. */
     public static Plan<ClusterStatus> addNoteAndConditions(
             Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Plan<ClusterStatus> plan) {
- var found = BootstrapRecord.find(seen).map(BootstrapRecord::read);
- var whole = found.filter(any -> !seen.spec().isPaused()).filter(BootstrapRecord::hasFormed)
+        var found = BootstrapRecord.find(seen).map(BootstrapRecord::read);
+        var whole = found.filter(any -> !seen.spec().isPaused())
+                .filter(BootstrapRecord::hasFormed)
                 .map(record -> ClusterNote.findChanges(seen, record))
                 .filter(changes -> !changes.isEmpty())
                 .map(changes ->

@@ -2,13 +2,11 @@ package io.operatorlib.etcd.internal.cluster.earlier;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.operatorlib.Observed;
-import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.Map;
 import java.util.Objects;
@@ -40,8 +38,8 @@ public final class RollbackGuard {
         var present = Ownership.meta(map.getMetadata()).annotations();
         var omitted = findOmitted(stated, seen.spec());
         if (omitted.isEmpty() && !present.containsKey(RefusedEdits.OMITTED)) {
- return Map.of();
- }
+            return Map.of();
+        }
         var changes = new TreeMap<>(new RefusedEdits(seen, record).holdOmitted(omitted));
         var template = addProtections(record.template(), omitted, seen.spec());
         if (record.hasFormed() && !template.equals(record.template())) {

@@ -1,10 +1,7 @@
 package io.operatorlib.etcd.internal.cluster.membership;
 
-import java.util.Map;
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.operatorlib.Observed;
-import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.EtcdOptions.CompactionMode;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
@@ -13,11 +10,11 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.spec.ClientAccessCheck;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.StorageSpec;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -86,10 +83,10 @@ public record Protections(
         var templates = listTemplates(Optional.of(record), inventory);
         var agreed = templates.stream().map(Protections::of).distinct().toList();
         if (!record.hasFormed() || agreed.size() != 1 || templates.stream().anyMatch(Protections::isChangingTls)) {
- return Map.of();
- }
+            return Map.of();
+        }
         var noted = readNote(map, record);
- var declared = spec.tls();
+        var declared = spec.tls();
         boolean usable =
                 declared != null && ClientAccessCheck.nameProblems(declared).isEmpty();
         var present = agreed.get(0).withNamesOf(usable ? declared : noted.tls);

@@ -32,6 +32,7 @@
     <module>operator-lib-testing/crash-test</module>
     <module>operator-lib-testing/crash-test-shaded</module>
     <module>docs</module>
+    <module>etcd-operator/jobs</module>
     <module>etcd-operator/kubectl-etcd</module>
     <module>etcd-operator/demo</module>
     <module>tools/compatibility</module>

@@ -75,6 +75,6 @@ run_image() {
   local archive=etcd-operator/target/etcd-operator-image.tar
   rm -f $archive
   mvn -B -ntp -T1 -Pimage -Dfast -Dmaven.main.skip -Dmaven.test.skip -Dmaven.resources.skip -Djib.disableUpdateChecks=true \
-    -pl :etcd-operator -am package
+    -pl :etcd-operator-jobs -am package
   tools/try-image $archive
 }

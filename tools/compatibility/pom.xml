@@ -35,6 +35,12 @@
     </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
+      <artifactId>etcd-operator-jobs</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
       <artifactId>postgres-operator-sketch</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -8,8 +8,7 @@ import io.operatorlib.etcd.internal.coreos.ImportCommand;
 import io.operatorlib.etcd.internal.operator.Controllers;
 import io.operatorlib.etcd.internal.operator.CustomResources;
 import io.operatorlib.etcd.internal.operator.EtcdInstallation;
-import io.operatorlib.etcd.internal.program.SnapshotCommand;
-import io.operatorlib.etcd.internal.restore.RestoreCommand;
+import io.operatorlib.etcd.internal.operator.JobPrograms;
 import io.operatorlib.leader.LeaderElection;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -115,12 +115,19 @@ public final class EtcdOperator {
         }
     }
 
+    private static JobPrograms findJobPrograms() {
+        return ServiceLoader.load(JobPrograms.class)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("this command needs etcd-operator-jobs on the class path;"
+                        + " run it in the operator's image, and name that image in OPERATOR_IMAGE"));
+    }
+
     /**
      * Runs the operator until the process is terminated. Arguments are those of {@link Operator#run}, and {@code import}, which
      * converts manifests for the CoreOS operator from the given files and folders or the standard input. {@code import --dry-run} reports
-     * what a migration of the running clusters among them would take. {@code snapshot} is what the Jobs of backups and restores run; its
-     * arguments are those of {@link SnapshotCommand}. {@code restore} is what the init containers of restored members run; see {@link
-     * RestoreCommand}.
+     * what a migration of the running clusters among them would take. {@code snapshot} is what the Jobs of backups and restores run, and
+     * {@code restore} is what the init containers of restored members run. These two need the module {@code etcd-operator-jobs} on the class
+     * path, as the operator's image has it.
      */
     public static void main(String[] args) {
         if (args.length > 0 && args[0].equals("import")) {
@@ -132,10 +139,10 @@ public final class EtcdOperator {
         }
         TRANSPORT.setLevel(Level.WARNING); // it writes past the log of this program
         if (args.length > 0 && args[0].equals("snapshot")) {
-            System.exit(SnapshotCommand.run(List.of(args).subList(1, args.length)));
+            System.exit(findJobPrograms().runSnapshot(List.of(args).subList(1, args.length)));
         }
         if (args.length > 0 && args[0].equals("restore")) {
-            System.exit(RestoreCommand.run(List.of(args).subList(1, args.length), System.err));
+            System.exit(findJobPrograms().runRestore(List.of(args).subList(1, args.length)));
         }
         try (var etcd = new JetcdEtcd()) {
             boolean generates = args.length > 0 && List.of("manifest", "chart").contains(args[0]);

@@ -38,16 +38,11 @@ import io.operatorlib.etcd.internal.integrity.ComparisonObserver;
 import io.operatorlib.etcd.internal.integrity.DisarmCorrupt;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import io.operatorlib.etcd.internal.maintenance.MaintenanceAction;
-import io.operatorlib.etcd.internal.program.SnapshotCommand;
 import io.operatorlib.etcd.internal.reconcile.MembershipObserver;
-import io.operatorlib.etcd.internal.restore.RestoreCommand;
 import io.operatorlib.etcd.internal.restore.seed.RestoredMember;
 import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import io.operatorlib.etcd.internal.security.Users;
-import io.operatorlib.etcd.internal.snapshot.content.KeyHash;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
 import io.operatorlib.etcd.sim.MemberFaults;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,11 +74,9 @@ final class EtcdArchitectureTest {
     private enum Part {
         CORE("internal.cluster"),
         SECURITY("internal.security"),
-        SNAPSHOT_PROGRAM("internal.snapshot"),
+        SNAPSHOT_RECORDS("internal.snapshot"),
         CHANGE_LOG("internal.continuous.log"),
         CHOICE("internal.continuous.choice"),
-        CONTINUOUS_PROGRAM("internal.continuous.upload", "internal.continuous.replay"),
-        PROGRAM_ENTRY("internal.program"),
         CONTINUOUS("internal.continuous"),
         BACKUP("internal.backup"),
         RESTORE("internal.restore"),
@@ -111,13 +104,11 @@ final class EtcdArchitectureTest {
     private static final Map<Part, Set<Part>> MAY_USE = Map.ofEntries(
             Map.entry(Part.CORE, Set.of()),
             Map.entry(Part.SECURITY, Set.of(Part.CORE)),
-            Map.entry(Part.SNAPSHOT_PROGRAM, Set.of(Part.CORE)),
-            Map.entry(Part.CHOICE, Set.of(Part.CORE, Part.CHANGE_LOG, Part.SNAPSHOT_PROGRAM)),
+            Map.entry(Part.SNAPSHOT_RECORDS, Set.of()),
+            Map.entry(Part.CHOICE, Set.of(Part.CORE, Part.CHANGE_LOG, Part.SNAPSHOT_RECORDS)),
             Map.entry(Part.BACKUP, Set.of(Part.CORE, Part.CHOICE)),
-            Map.entry(Part.CONTINUOUS_PROGRAM, Set.of(Part.CORE, Part.CHOICE, Part.CHANGE_LOG, Part.SNAPSHOT_PROGRAM)),
-            Map.entry(Part.PROGRAM_ENTRY, Set.of(Part.SNAPSHOT_PROGRAM, Part.CONTINUOUS_PROGRAM)),
             Map.entry(Part.CONTINUOUS, Set.of(Part.CORE, Part.BACKUP, Part.CHANGE_LOG)),
-            Map.entry(Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_PROGRAM, Part.PROGRAM_ENTRY)),
+            Map.entry(Part.RESTORE, Set.of(Part.CORE, Part.BACKUP, Part.SNAPSHOT_RECORDS)),
             Map.entry(Part.TAKE_BACK, Set.of(Part.CORE, Part.BACKUP)),
             Map.entry(Part.INTEGRITY, Set.of(Part.CORE)),
             Map.entry(Part.MAINTENANCE, Set.of(Part.CORE)),
@@ -140,16 +131,8 @@ final class EtcdArchitectureTest {
     private static final DescribedPredicate<JavaClass> CLIENT =
             among("are the client for etcd", JetcdEtcd.class).or(resideInAPackage(EtcdErrors.class.getPackageName()));
 
-    /** A program of its own, which runs in Jobs and not in the operator. */
-    private static final DescribedPredicate<JavaClass> SNAPSHOT_COMMAND = resideInAnyPackage(
-            SnapshotCommand.class.getPackageName(),
-            SnapshotStore.class.getPackageName(),
-            ROOT + ".internal.snapshot",
-            ROOT + ".internal.snapshot.encoding",
-            ROOT + ".internal.continuous.*");
-
-    private static final DescribedPredicate<JavaClass> SNAPSHOT_CONTENT =
-            resideInAPackage(KeyHash.class.getPackageName());
+    /** The log of a continuous backup and the choice among its states, which hold etcd's events and use Guava. */
+    private static final DescribedPredicate<JavaClass> CHANGES = resideInAPackage(ROOT + ".internal.continuous.*");
 
     private static DescribedPredicate<JavaClass> among(String description, Class<?>... types) {
         var names = List.of(types).stream().map(Class::getName).toList();
@@ -190,19 +173,6 @@ final class EtcdArchitectureTest {
             });
         }
         assertThat(wrong).isEmpty();
-    }
-
-    @Test
-    void theChoiceOfARestoreOpensNoStoreAndReadsNoClock() {
-        noClasses()
-                .that()
-                .resideInAPackage(ROOT + ".internal.continuous.choice")
-                .should()
-                .dependOnClassesThat()
-                .areAssignableTo(SnapshotStore.class)
-                .orShould()
-                .callMethod(Instant.class, "now")
-                .check(CLASSES);
     }
 
     @Test
@@ -385,29 +355,11 @@ final class EtcdArchitectureTest {
     @Test
     void onlyTheClientUsesGrpc() {
         noClasses()
-                .that(DescribedPredicate.not(CLIENT.or(SNAPSHOT_COMMAND)))
+                .that(DescribedPredicate.not(CLIENT.or(CHANGES)))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "io.etcd..", "io.grpc..", "io.netty..", "com.google.protobuf..", "com.google.common..")
-                .check(CLASSES);
-    }
-
-    /** So the operator's own process never loads them. */
-    @Test
-    void onlyTheStoresOfTheSnapshotProgramUseTheLibrariesOfClouds() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage(SnapshotStore.class.getPackageName())
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        "software.amazon..",
-                        "com.azure..",
-                        "com.microsoft..",
-                        "com.google.api..",
-                        "com.google.auth..",
-                        "reactor..")
                 .check(CLASSES);
     }
 
@@ -450,10 +402,8 @@ final class EtcdArchitectureTest {
     @Test
     void outsideTheClientThereIsNoInputOutputOrThread() {
         classes()
-                .that(DescribedPredicate.not(CLIENT.or(SNAPSHOT_COMMAND)
-                        .or(SNAPSHOT_CONTENT)
-                        .or(among(
-                                "read and write text", EtcdOperator.class, ImportCommand.class, RestoreCommand.class))))
+                .that(DescribedPredicate.not(
+                        CLIENT.or(CHANGES).or(among("read and write text", EtcdOperator.class, ImportCommand.class))))
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(
                                 "java.lang..",
@@ -484,28 +434,12 @@ final class EtcdArchitectureTest {
     }
 
     @Test
-    void theContentOfSnapshotsIsReadWithoutInputOrOutput() {
-        classes()
-                .that(SNAPSHOT_CONTENT)
-                .should()
-                .onlyDependOnClassesThat(SNAPSHOT_CONTENT.or(resideInAnyPackage(
-                        "java.lang..",
-                        "java.nio",
-                        "java.nio.charset",
-                        "java.util",
-                        "java.util.stream",
-                        "java.util.zip",
-                        "org.jspecify..")))
-                .check(CLASSES);
-    }
-
-    @Test
     void outsideTheClientNothingReadsAClockDrawsARandomNumberOrStartsAThread() {
         var types = Set.of("java.lang.Thread", "java.util.Random", "java.util.concurrent.ThreadLocalRandom");
         var calls = Set.of("now", "randomUUID", "random", "nanoTime", "currentTimeMillis", "identityHashCode");
         var streams = Set.of("parallel", "parallelStream");
         noClasses()
-                .that(DescribedPredicate.not(CLIENT.or(SNAPSHOT_COMMAND)))
+                .that(DescribedPredicate.not(CLIENT))
                 .should()
                 .accessTargetWhere(DescribedPredicate.describe("are forbidden", (JavaAccess<?> access) -> {
                     String owner = access.getTargetOwner().getName();

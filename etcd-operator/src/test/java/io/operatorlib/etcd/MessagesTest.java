@@ -28,7 +28,7 @@ final class MessagesTest {
     @Test
     void onlyTheTranslatorsOfOtherProgramsSearchAMessageForACause() throws IOException {
         var found = new ArrayList<String>();
-        for (String sources : List.of("src/main/java", "kubectl-etcd/src/main/java")) {
+        for (String sources : List.of("src/main/java", "jobs/src/main/java", "kubectl-etcd/src/main/java")) {
             try (var files = Files.walk(Path.of(sources))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     String name = file.getFileName().toString();

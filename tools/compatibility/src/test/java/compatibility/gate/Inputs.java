@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The options and keys that programs look up in lists, which {@link ExternalNames} does not follow: one line each. */
 final class Inputs {
     private static final String SCENARIO = "io.operatorlib.crashtest.internal.scenario.";
-    private static final String SNAPSHOT = "io.operatorlib.etcd.internal.snapshot.Arguments";
+    private static final String SNAPSHOT = "io.operatorlib.etcd.internal.jobs.snapshot.Arguments";
     private static final Pattern OPTION = Pattern.compile("--[a-z0-9-]+");
 
     private final List<String> lines = new ArrayList<>();

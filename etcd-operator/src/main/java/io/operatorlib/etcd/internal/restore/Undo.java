@@ -15,8 +15,7 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
-import io.operatorlib.etcd.internal.snapshot.Expiry;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -147,7 +146,7 @@ public record Undo(
         return new RestoreSource(
                 restored.store(),
                 restored.volume(),
-                cluster + Expiry.BEFORE_RESTORE,
+                cluster + ObjectKeys.BEFORE_RESTORE,
                 name,
                 null,
                 restored.serviceAccountName(),
@@ -177,7 +176,7 @@ public record Undo(
                 .map(step -> ProgramResult.read(step.result()))
                 .filter(ProgramResult.Stored.class::isInstance)
                 .map(result -> ((ProgramResult.Stored) result).key())
-                .map(Catalog::name)
+                .map(ObjectKeys::name)
                 .findFirst();
     }
 

@@ -8,7 +8,7 @@ import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.restore.VolumeReaders.Reading;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

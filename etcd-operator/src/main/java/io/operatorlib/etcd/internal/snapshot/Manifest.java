@@ -4,11 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotStore;
-import io.operatorlib.etcd.internal.snapshot.store.Target;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -64,13 +60,13 @@ public record Manifest(
     public static final String SNAPSHOT = ".db";
 
     /** In {@link #verification}: a member has another hash. Stored manifests are recognised by it, so it must not change. */
-    static final String DIFFERS = "its keys are not those of ";
+    public static final String DIFFERS = "its keys are not those of ";
 
     /** Likewise, it begins the cause if the pages of the file do not fit together. */
-    static final String MALFORMED = "the snapshot ";
+    public static final String MALFORMED = "the snapshot ";
 
     /** Likewise, it precedes the cause. */
-    static final String UNVERIFIED = "read back from the store, but not verified against the cluster: ";
+    public static final String UNVERIFIED = "read back from the store, but not verified against the cluster: ";
 
     private static final Gson GSON =
             new GsonBuilder().disableHtmlEscaping().setPrettyPrinting().create();
@@ -85,7 +81,7 @@ public record Manifest(
 
     /** Tells whether a key or URL ends like that of a plain or encoded snapshot. */
     public static boolean isSnapshot(String key) {
-        return Encoding.stripSuffix(key).endsWith(SNAPSHOT);
+        return ObjectKeys.stripSuffix(key).endsWith(SNAPSHOT);
     }
 
     public static String keyOf(String snapshot) {
@@ -122,7 +118,7 @@ public record Manifest(
         }
     }
 
-    Manifest withoutResource() {
+    public Manifest withoutResource() {
         return new Manifest(
                 format,
                 cluster,
@@ -150,7 +146,7 @@ public record Manifest(
         return encoding == null ? List.of() : encoding.keys();
     }
 
-    String suffix() {
+    public String suffix() {
         return encoding == null ? "" : encoding.suffix();
     }
 
@@ -167,35 +163,5 @@ public record Manifest(
 
     public byte[] json() {
         return (GSON.toJson(this) + "\n").getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** What the command prints of a snapshot. */
-    public JsonObject result(SnapshotStore store, String key) {
-        var result = new JsonObject();
-        String url = store.url(key);
-        result.addProperty("key", Target.parse(url).path());
-        result.addProperty("url", url);
-        result.addProperty("cluster", cluster);
-        result.addProperty("clusterId", clusterId);
-        result.addProperty("sizeBytes", sizeBytes);
-        result.addProperty("revision", revision);
-        result.addProperty("sha256", sha256);
-        result.addProperty("version", version);
-        result.addProperty("takenAt", takenAt);
-        result.addProperty("verified", verified);
-        result.addProperty("verification", verification);
-        if (owner != null) {
-            result.addProperty("owner", owner);
-        }
-        if (encoding != null) {
-            result.addProperty("storedBytes", encoding.storedBytes());
-        }
-        if (!keys().isEmpty()) {
-            result.add("keys", GSON.toJsonTree(keys()));
-        }
-        if (isExtra()) {
-            result.addProperty("extra", true);
-        }
-        return result;
     }
 }

@@ -20,9 +20,9 @@ import io.operatorlib.etcd.internal.cluster.client.Target;
 import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
 import io.operatorlib.etcd.internal.cluster.secrets.Passwords;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
-import io.operatorlib.etcd.internal.snapshot.EtcdServer;
 import io.operatorlib.etcd.model.auth.ModelAuth;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,8 +37,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.ChildProcess;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Servers;
 
 /** The changes of users on real etcd, as an application sees them. After each edit, etcd has the same state as its model. */
 final class UsersOnRealEtcdIT {
@@ -51,6 +53,31 @@ final class UsersOnRealEtcdIT {
     @AfterEach
     void close() {
         etcd.close();
+    }
+
+    private static ChildProcess launch(int minor, Path work, String host, String... options) {
+        return Servers.etcd(Programs.etcd(minor).resolve("etcd"), "default", host, work.resolve(host))
+                .with("--initial-cluster-token=" + host, options)
+                .log(work.resolve(host + ".log"))
+                .start();
+    }
+
+    private static String clientUrl(String host) {
+        return "http://" + host + ":2379";
+    }
+
+    /** Waits until {@link #member} accepts a write. */
+    private void awaitMember(ChildProcess process) {
+        var address = URI.create(member.clientUrl());
+        process.await(() -> Servers.listens(address.getHost(), address.getPort()));
+        try (var channels = new EtcdChannels()) {
+            KVGrpc.newBlockingStub(channels.of(new Target(member, new Credentials("", "", "", "", ""))))
+                    .withWaitForReady()
+                    .withDeadlineAfter(20, TimeUnit.SECONDS)
+                    .put(PutRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("first"))
+                            .build());
+        }
     }
 
     /** @param password of all users */
@@ -128,16 +155,16 @@ final class UsersOnRealEtcdIT {
     void aLearnerThatAcceptsNoTokenOfTheVotersIsSeenToCatchUp(int minor, @TempDir Path work) throws Exception {
         String first = Loopback.host();
         String second = Loopback.host();
-        try (var voter =
-                EtcdServer.start(Programs.etcd(minor), work, first, "--bcrypt-cost=4", tokensSignedWith("old", work))) {
-            member = new Etcd.Endpoint("http://" + first + ":2380", voter.url());
+        try (var voter = launch(minor, work, first, "--bcrypt-cost=4", tokensSignedWith("old", work))) {
+            member = new Etcd.Endpoint("http://" + first + ":2380", clientUrl(first));
+            awaitMember(voter);
             long id = MemberIds.cluster(List.of(MemberIds.member(member.peerUrl(), first)));
             declare(OWN, "one", "{'enabled':true}");
             var client = etcd.with(new Credentials("", "", "", "root", "one"));
             String peerUrl = "http://" + second + ":2380";
             client.addLearner(member, peerUrl, Etcd.CHANGE_DEADLINE);
-            try (var learner = EtcdServer.launch(
-                    Programs.etcd(minor),
+            try (var learner = launch(
+                    minor,
                     work,
                     second,
                     "--name=learner",
@@ -145,7 +172,8 @@ final class UsersOnRealEtcdIT {
                     "--initial-cluster=default=" + member.peerUrl() + ",learner=" + peerUrl,
                     "--listen-metrics-urls=http://" + second + ":2381",
                     tokensSignedWith("renewed", work))) {
-                var joined = new Etcd.Endpoint(peerUrl, learner.url());
+                var joined = new Etcd.Endpoint(peerUrl, clientUrl(second));
+                learner.await(() -> Servers.listens(second, 2379));
 
                 await(() -> {
                     var members = client.observe(id, List.of(member, joined)).members();
@@ -164,8 +192,10 @@ final class UsersOnRealEtcdIT {
     @ParameterizedTest
     @ValueSource(ints = {5, 6, 7})
     void anApplicationHasExactlyTheDeclaredPasswordAndRights(int minor, @TempDir Path work) throws IOException {
-        try (var server = EtcdServer.start(Programs.etcd(minor), work, Loopback.host(), "--bcrypt-cost=4")) {
-            member = new Etcd.Endpoint(server.url(), server.url());
+        String host = Loopback.host();
+        try (var server = launch(minor, work, host, "--bcrypt-cost=4")) {
+            member = new Etcd.Endpoint(clientUrl(host), clientUrl(host));
+            awaitMember(server);
             declare(OWN, "one", shop("{'prefix':'/a/','access':'ReadWrite'},{'prefix':'/ü','access':'Write'}"));
             assertThat(access("shop", "one", "/a/", "/a/x", "/a", "/a0", "/über"))
                     .containsExactly("rw", "rw", "", "", "w");

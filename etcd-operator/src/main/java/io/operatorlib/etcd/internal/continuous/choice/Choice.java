@@ -1,6 +1,6 @@
 package io.operatorlib.etcd.internal.continuous.choice;
 
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
 import java.util.Optional;
 
 /**

@@ -2,9 +2,9 @@ package io.operatorlib.etcd.internal.continuous.choice;
 
 import com.google.common.base.Ascii;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;

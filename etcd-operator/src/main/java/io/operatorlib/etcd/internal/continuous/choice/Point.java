@@ -3,7 +3,7 @@ package io.operatorlib.etcd.internal.continuous.choice;
 import com.google.common.collect.Comparators;
 import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

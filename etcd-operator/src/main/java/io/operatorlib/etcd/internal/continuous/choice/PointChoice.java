@@ -5,10 +5,11 @@ import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.Listing;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +44,7 @@ record PointChoice(StoredChanges stored, List<String> own, BiConsumer<Segment, C
             throw new SnapshotException(
                     Reason.TargetUnavailable,
                     "the cluster was set back to earlier data, and no snapshot follows that. For a state from before, set the field snapshot, such as "
-                            + Catalog.name(last.key()));
+                            + ObjectKeys.name(last.key()));
         }
         var newest = SnapshotChoice.ofLatest(candidates, own).orElseThrow();
         var chain = chains.stream()
@@ -81,7 +82,7 @@ record PointChoice(StoredChanges stored, List<String> own, BiConsumer<Segment, C
      * Leaves out unverified snapshots, as taken without a quorum, to which the changes after a verified one lead. Also leaves out the
      * snapshots of a history that another one has replaced.
      */
-    private Catalog.Listing omitUnneeded(List<Chain> chains) {
+    private Listing omitUnneeded(List<Chain> chains) {
         var snapshots = new ArrayList<>(stored.listing().snapshots());
         chains.stream()
                 .filter(chain -> stored.snapshotsOf(chain)
@@ -95,7 +96,7 @@ record PointChoice(StoredChanges stored, List<String> own, BiConsumer<Segment, C
                 .collect(Collectors.toSet());
         snapshots.removeIf(snapshot -> continued.contains(snapshot.manifest().clusterId())
                 && !stored.histories().isLast(stored.historyOf(snapshot)));
-        return new Catalog.Listing(
+        return new Listing(
                 snapshots, stored.listing().unreadable(), stored.listing().withoutManifest());
     }
 
@@ -215,7 +216,7 @@ record PointChoice(StoredChanges stored, List<String> own, BiConsumer<Segment, C
                 "the snapshots are of different etcd clusters with the same name, or of a cluster that was set back. Name the one to start from in the field snapshot: "
                         + points.stream()
                                 .limit(8)
-                                .map(point -> Catalog.name(point.base().key()) + " (cluster ID "
+                                .map(point -> ObjectKeys.name(point.base().key()) + " (cluster ID "
                                         + point.chain().clusterId() + ")")
                                 .collect(Collectors.joining("; ")));
     }

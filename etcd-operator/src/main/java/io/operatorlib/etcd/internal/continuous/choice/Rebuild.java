@@ -2,10 +2,11 @@ package io.operatorlib.etcd.internal.continuous.choice;
 
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.Listing;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -64,10 +65,10 @@ public final class Rebuild {
                 null,
                 null);
         var change = new Segment(
-                Catalog.locateChanges(NAME, NAME), NAME, NEXT_REVISION, NEXT_REVISION + 1, NEXT_TIME, NEXT_TIME, "");
+                ObjectKeys.locateChanges(NAME, NAME), NAME, NEXT_REVISION, NEXT_REVISION + 1, NEXT_TIME, NEXT_TIME, "");
         return new StoredChanges(
                 NAME,
-                new Catalog.Listing(List.of(new Snapshot(NAME, manifest)), List.of(), List.of()),
+                new Listing(List.of(new Snapshot(NAME, manifest)), List.of(), List.of()),
                 continuous ? List.of(change) : List.of(),
                 Set.of(),
                 Map.of(),

@@ -3,10 +3,11 @@ package io.operatorlib.etcd.internal.continuous.choice;
 import io.operatorlib.etcd.internal.continuous.choice.StateRequest.Relative;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.Listing;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -88,7 +89,7 @@ public final class RestoreChoice {
         var snapshots = stored.listing().snapshots();
         if (request.snapshot().isPresent()) {
             return snapshots.stream()
-                    .filter(snapshot -> Catalog.name(snapshot.key())
+                    .filter(snapshot -> ObjectKeys.name(snapshot.key())
                             .equals(request.snapshot().get()))
                     .findFirst()
                     .map(this::chooseFrom);
@@ -116,7 +117,7 @@ public final class RestoreChoice {
      * Leaves out the snapshots of other etcd clusters that are behind a verified, newest snapshot of this one. A snapshot from before the
      * EtcdCluster's creation stays: an empty cluster that has taken the place of a lost one is backed up too.
      */
-    private Catalog.Listing omitNeighbours(Instant created) {
+    private Listing omitNeighbours(Instant created) {
         var newest = stored.listing().snapshots().get(0).manifest();
         if (!newest.verified() || !request.own().contains(newest.clusterId())) {
             return stored.listing();
@@ -160,7 +161,7 @@ public final class RestoreChoice {
                     Reason.SnapshotMissing,
                     "the store has changes of " + stored.cluster() + " up to revision " + findLastChange()
                             + ", but no snapshot from which to replay them. Put the snapshots back. To start without data, move the folder "
-                            + Catalog.locateChanges(stored.cluster()) + " away");
+                            + ObjectKeys.locateChanges(stored.cluster()) + " away");
         }
     }
 
@@ -203,17 +204,17 @@ public final class RestoreChoice {
     }
 
     /** A backup without a schedule has one snapshot, so its name stands for that state, whatever others have stored later. */
-    private StoredChanges findRelevantChanges(Catalog.Listing candidates) {
+    private StoredChanges findRelevantChanges(Listing candidates) {
         return request.owner().isEmpty() || request.scheduled() ? stored : stored.limitTo(candidates);
     }
 
-    private Catalog.Listing findCandidates() {
+    private Listing findCandidates() {
         return request.owner()
                 .map(owner -> SnapshotChoice.limitTo(owner, stored.listing()))
                 .orElse(stored.listing());
     }
 
-    private Choice chooseNewest(Catalog.Listing candidates) {
+    private Choice chooseNewest(Listing candidates) {
         return Choice.of(SnapshotChoice.of(candidates, request.own()).orElseThrow());
     }
 
@@ -226,7 +227,7 @@ public final class RestoreChoice {
                     Reason.SnapshotAmbiguous,
                     "the store has changes of a continuous backup, and the field to is missing or null."
                             + " Set to: {latest: true}, a time or a revision. For the newest snapshot without later changes,"
-                            + " set snapshot: " + Catalog.name(newest.key()));
+                            + " set snapshot: " + ObjectKeys.name(newest.key()));
         }
         var choice = chooseNewest(candidates);
         var relevant = findRelevantChanges(candidates);

@@ -1,10 +1,11 @@
 package io.operatorlib.etcd.internal.continuous.choice;
 
-import io.operatorlib.etcd.internal.snapshot.Catalog;
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.Listing;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
 import io.operatorlib.etcd.internal.snapshot.Revisions;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,22 +53,22 @@ final class SnapshotChoice {
      *
      * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
      */
-    static Optional<Snapshot> of(Catalog.Listing listing, List<String> own) {
+    static Optional<Snapshot> of(Listing listing, List<String> own) {
         return read(listing).map(choice -> choice.chooseNewest(own));
     }
 
     /** Like {@link #of}, for the latest state. The snapshot need not be verified, as long as no member has contradicted it. */
-    static Optional<Snapshot> ofLatest(Catalog.Listing listing, List<String> own) {
+    static Optional<Snapshot> ofLatest(Listing listing, List<String> own) {
         return read(listing).map(choice -> choice.chooseLatest(own));
     }
 
-    private static Optional<SnapshotChoice> read(Catalog.Listing listing) {
+    private static Optional<SnapshotChoice> read(Listing listing) {
         var readable = listing.snapshots().stream().findFirst();
         for (var unreadable : listing.unreadable()) {
             if (readable.isEmpty() || unreadable.key().compareTo(readable.get().key()) > 0) {
                 throw new SnapshotException(
                         unreadable.cause().reason(),
-                        "the newest snapshot is " + Catalog.name(unreadable.key()) + ": "
+                        "the newest snapshot is " + ObjectKeys.name(unreadable.key()) + ": "
                                 + unreadable.cause().getMessage()
                                 + readable.map(older -> ". To restore an older one, name it in the field snapshot: "
                                                 + describe(older))
@@ -79,7 +80,7 @@ final class SnapshotChoice {
     }
 
     /** Leaves out the snapshots of other owners. Fails if there are only such. */
-    static Catalog.Listing limitTo(String owner, Catalog.Listing listing) {
+    static Listing limitTo(String owner, Listing listing) {
         var owned = listing.filter(snapshot -> owner.equals(snapshot.manifest().owner()));
         if (owned.snapshots().isEmpty() && !listing.snapshots().isEmpty()) {
             throw new SnapshotChoice(listing.snapshots()).ambiguous(owner + " has taken none of the snapshots");
@@ -106,7 +107,7 @@ final class SnapshotChoice {
                         (best, older) ->
                                 older.manifest().revision() > best.manifest().revision() ? older : best);
         if (latest.manifest().isContradicted() && hasVerified()) {
-            throw ambiguous("the snapshot " + Catalog.name(latest.key())
+            throw ambiguous("the snapshot " + ObjectKeys.name(latest.key())
                     + " has failed its verification, and the verified ones lack its writes");
         }
         return latest;
@@ -178,7 +179,8 @@ final class SnapshotChoice {
 
     private static String describe(Snapshot snapshot) {
         var manifest = snapshot.manifest();
-        return Catalog.name(snapshot.key()) + " (cluster ID " + manifest.clusterId() + ", taken " + manifest.takenAt()
+        return ObjectKeys.name(snapshot.key()) + " (cluster ID " + manifest.clusterId() + ", taken "
+                + manifest.takenAt()
                 + ", revision " + manifest.revision() + ", " + manifest.sizeBytes() + " bytes, "
                 + (manifest.verified() ? "verified" : "not verified") + ")";
     }

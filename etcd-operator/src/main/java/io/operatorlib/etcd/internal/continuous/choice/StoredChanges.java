@@ -6,9 +6,10 @@ import io.operatorlib.etcd.internal.continuous.log.Period;
 import io.operatorlib.etcd.internal.continuous.log.Periods;
 import io.operatorlib.etcd.internal.continuous.log.Periods.Chain;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
-import io.operatorlib.etcd.internal.snapshot.Catalog.Snapshot;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.Listing;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  */
 public record StoredChanges(
         String cluster,
-        Catalog.Listing listing,
+        Listing listing,
         List<Segment> segments,
         Set<Segment> large,
         Map<String, Set<Histories.Break>> breaks,
@@ -35,15 +36,15 @@ public record StoredChanges(
     private static final Duration ACTIVE = Duration.ofMinutes(10);
 
     /** The folders of the backups that have a snapshot in a listing. */
-    public static Set<String> locateFolders(String cluster, Catalog.Listing listing) {
+    public static Set<String> locateFolders(String cluster, Listing listing) {
         return listing.snapshots().stream()
                 .flatMap(snapshot -> Stream.ofNullable(snapshot.manifest().owner()))
-                .map(owner -> Catalog.locateChanges(cluster, owner))
+                .map(owner -> ObjectKeys.locateChanges(cluster, owner))
                 .collect(Collectors.toSet());
     }
 
     /** Only these snapshots, and the changes of the backups that took them. */
-    StoredChanges limitTo(Catalog.Listing snapshots) {
+    StoredChanges limitTo(Listing snapshots) {
         var folders = locateFolders(cluster, snapshots);
         return new StoredChanges(
                 cluster,
@@ -65,7 +66,7 @@ public record StoredChanges(
     /** The same changes, to be replayed from this snapshot. */
     StoredChanges after(Snapshot snapshot) {
         return new StoredChanges(
-                cluster, new Catalog.Listing(List.of(snapshot), List.of(), List.of()), segments, large, breaks, denied);
+                cluster, new Listing(List.of(snapshot), List.of(), List.of()), segments, large, breaks, denied);
     }
 
     StoredChanges withoutClusters(Set<String> ids) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A segment with {@code from} states that the cluster was at revision {@code after} then, at {@code last} at {@code until},
  * and that the uploader saw the changes between as they happened. Segments may overlap.
  *
- * @param folder see {@code Catalog.locateChanges}
+ * @param folder see {@code ObjectKeys.locateChanges}
  * @param clusterId etcd's ID of the cluster, as in the manifests of its snapshots
  * @param after the revision before its first one
  * @param last its last revision; equal to {@code after} if nothing has changed
@@ -62,7 +62,7 @@ public record Segment(
     }
 
     /** The part of the key that a copy keeps, also a decrypted one. */
-    String name() {
+    public String name() {
         return clusterId + "-" + after + "-" + last + "-" + (from == null ? UNTIMED : from.toEpochMilli()) + "-"
                 + until.toEpochMilli() + ".seg";
     }

@@ -7,7 +7,7 @@ import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.snapshot.Revisions;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException.Reason;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -19,7 +19,7 @@ import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
 import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import io.operatorlib.etcd.internal.cluster.spec.TemplateRules;
-import io.operatorlib.etcd.internal.snapshot.Expiry;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
 import io.operatorlib.etcd.internal.snapshot.Revisions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -194,7 +194,7 @@ public record SeedRestore(
         if (present != null && !present.isEmpty()) {
             arguments.addAll(List.of(
                     "--cluster",
-                    cluster.namespace() + "/" + cluster.name() + Expiry.BEFORE_RESTORE,
+                    cluster.namespace() + "/" + cluster.name() + ObjectKeys.BEFORE_RESTORE,
                     "--cluster-uid",
                     cluster.uid(),
                     "--endpoints",

@@ -2,16 +2,15 @@ package io.operatorlib.etcd.internal.continuous.choice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.snapshot.Listing;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
 import io.operatorlib.etcd.internal.snapshot.Revisions;
-import io.operatorlib.etcd.internal.snapshot.store.SnapshotException;
+import io.operatorlib.etcd.internal.snapshot.Snapshot;
+import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SnapshotChoiceTest {
     private static final Instant MIDNIGHT = Instant.parse("2030-01-01T00:00:00Z");
 
-    private static Catalog.Snapshot snapshot(String text) {
+    private static Snapshot snapshot(String text) {
         var words = text.strip().split(" ", -1);
         long revision = switch (words[3]) {
             case "never" -> 500;
@@ -27,7 +26,7 @@ final class SnapshotChoiceTest {
             default -> Revisions.at(hour(words[3]), 0) + 500;
         };
         String uid = words[1].equals("-") ? null : words[1];
-        return new Catalog.Snapshot(
+        return new Snapshot(
                 words[2] + ".db",
                 new Manifest(
                         1,
@@ -51,15 +50,6 @@ final class SnapshotChoiceTest {
         return MIDNIGHT.plus(Duration.ofHours(Integer.parseInt(number)));
     }
 
-    @Test
-    void snapshotsOfOneMillisecondHaveDifferentNamesThatSortByTimeAndCanBeChosen() {
-        var keys = Stream.generate(() -> Catalog.newKey("shop/db", MIDNIGHT)).limit(3);
-        assertThat(keys).doesNotHaveDuplicates().allSatisfy(key -> {
-            assertThat(key).isStrictlyBetween("shop/db/20291231T235959.999Z.db", "shop/db/20300101T000000.001Z");
-            assertThat(Catalog.name(key)).matches(RestoreSource.SNAPSHOT_PATTERN);
-        });
-    }
-
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             one cluster                          | a u 2 never, a u 1 never                     | u | 2.db
@@ -81,7 +71,7 @@ final class SnapshotChoiceTest {
                 Stream.of(stored.split(",")).map(SnapshotChoiceTest::snapshot).toList();
         String chosen;
         try {
-            chosen = SnapshotChoice.of(new Catalog.Listing(snapshots, List.of(), List.of()), List.of(own))
+            chosen = SnapshotChoice.of(new Listing(snapshots, List.of(), List.of()), List.of(own))
                     .orElseThrow()
                     .key();
         } catch (SnapshotException e) {

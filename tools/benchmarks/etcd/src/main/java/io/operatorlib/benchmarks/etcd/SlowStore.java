@@ -19,12 +19,13 @@ import io.grpc.ManagedChannelBuilder;
 import io.operatorlib.etcd.EtcdOperator;
 import io.operatorlib.etcd.internal.continuous.log.LogEntry;
 import io.operatorlib.etcd.internal.continuous.log.Segment;
-import io.operatorlib.etcd.internal.continuous.log.SegmentReader;
-import io.operatorlib.etcd.internal.continuous.log.SegmentWriter;
-import io.operatorlib.etcd.internal.snapshot.Catalog;
+import io.operatorlib.etcd.internal.jobs.segment.SegmentReader;
+import io.operatorlib.etcd.internal.jobs.segment.SegmentWriter;
+import io.operatorlib.etcd.internal.jobs.snapshot.Catalog;
+import io.operatorlib.etcd.internal.jobs.snapshot.content.ValueLimits;
+import io.operatorlib.etcd.internal.jobs.snapshot.encoding.Encoding;
 import io.operatorlib.etcd.internal.snapshot.Manifest;
-import io.operatorlib.etcd.internal.snapshot.content.ValueLimits;
-import io.operatorlib.etcd.internal.snapshot.encoding.Encoding;
+import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ public final class SlowStore {
     private static final Duration DEADLINE = Duration.ofMinutes(20);
     private static final String CLUSTER = "shop/db";
     private static final String OWNER = "shop/hourly";
-    private static final String CHANGES = Catalog.locateChanges(CLUSTER, OWNER);
+    private static final String CHANGES = ObjectKeys.locateChanges(CLUSTER, OWNER);
 
     /** The image's {@code operator.args} without its class archive, in a container of 384 MiB. */
     private static final List<String> POD_OPTIONS = List.of(
@@ -248,7 +249,7 @@ public final class SlowStore {
         writeRevision();
         var folder = work.resolve("originals");
         var saved = run(backup("save", "file://" + folder));
-        String original = CLUSTER + "/" + Catalog.name(saved.get("key").getAsString());
+        String original = CLUSTER + "/" + ObjectKeys.name(saved.get("key").getAsString());
         var manifest = parse(Files.readString(folder.resolve(Manifest.keyOf(original))));
         Files.createDirectories(locate(bucket, CHANGES));
         for (int hours = 0; hours < count; hours++) {

@@ -1,0 +1,27 @@
+package io.operatorlib.etcd.internal.jobs.snapshot.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class FolderStoreTest {
+    @Test
+    void aFileThatVanishesDuringAListingHidesNoOther(@TempDir Path folder) {
+        var store = new FolderStore(folder);
+        store.put("db/stays", new byte[1]);
+        var writer = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 5_000; i++) {
+                store.create("db/brief").close();
+            }
+        });
+        int fewest = 1;
+        while (!writer.isDone()) {
+            fewest = Math.min(fewest, store.list("db").size());
+        }
+        writer.join();
+        assertThat(fewest).isOne();
+    }
+}

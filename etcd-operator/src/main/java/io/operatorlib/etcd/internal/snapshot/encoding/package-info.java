@@ -1,5 +1,0 @@
-/** The compression (gzip) and the encryption (age) of stored files, and the keys for it. */
-@NullMarked
-package io.operatorlib.etcd.internal.snapshot.encoding;
-
-import org.jspecify.annotations.NullMarked;

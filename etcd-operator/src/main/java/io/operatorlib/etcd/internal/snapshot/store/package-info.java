@@ -1,5 +1,0 @@
-/** Where snapshots are stored: a folder on a volume, or a bucket of S3, Azure Blob Storage or Google Cloud Storage. */
-@NullMarked
-package io.operatorlib.etcd.internal.snapshot.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -123,4 +123,36 @@
       </resource>
     </resources>
   </build>
+  <profiles>
+    <!-- Otherwise a build of only this module would succeed, and leave the former image in place. -->
+    <profile>
+      <id>image</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>image</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <rules combine.self="override">
+                    <requireProperty>
+                      <property>session.request.selectedProjects</property>
+                      <regex>(?!\[:?etcd-operator\]).*</regex>
+                      <regexMessage>The image also has the programs of Jobs: build it with -pl :etcd-operator-jobs -am.</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

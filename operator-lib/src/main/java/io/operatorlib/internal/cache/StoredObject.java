@@ -1,6 +1,7 @@
 package io.operatorlib.internal.cache;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.formats.CleanupHold;
@@ -9,6 +10,7 @@ import io.operatorlib.internal.json.Fingerprint;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.LargeSpecs;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ public final class StoredObject {
     private final List<String> owners;
     private final List<ChildRecord> formerOwners;
     private final boolean deleting;
+    private final long spec;
     private final long substance;
     private final long managed;
     private final @Nullable Object summary;
@@ -37,8 +40,6 @@ public final class StoredObject {
 
     // weak, so that it costs no memory that anything else needs
     private volatile @Nullable WeakReference<Decoded> decoded;
-
-    private volatile @Nullable Long spec; // only resources with external state need it
 
     private record Decoded(Object type, Object value) {}
 
@@ -51,25 +52,34 @@ public final class StoredObject {
         this.key = Json.key(json);
         this.uid = Json.uid(json);
         this.resourceVersion = Json.resourceVersion(json);
-        List<String> others = Json.objects(json, "metadata", "ownerReferences").stream()
-                .map(owner -> Json.text(owner, "uid"))
-                .filter(owner -> uid.isEmpty() || !owner.equals(uid))
-                .toList();
+        List<String> others = findOtherOwners(json, uid);
         this.owners = CleanupHold.of(json)
                 .map(hold ->
                         Stream.concat(others.stream(), Stream.of(hold.format())).toList())
                 .orElse(others);
-        this.formerOwners = others.isEmpty()
-                ? List.copyOf(
-                        ChildRecord.of(json).stream().filter(ChildRecord::owned).toList())
-                : List.of();
+        List<ChildRecord> records = others.isEmpty() ? ChildRecord.of(json) : List.of();
+        this.formerOwners = records.isEmpty()
+                ? List.of()
+                : List.copyOf(records.stream().filter(ChildRecord::owned).toList());
         this.deleting = Json.deleting(json);
-        this.substance = Fingerprint.withoutStatus(json);
+        this.spec = Fingerprint.ofSpec(json);
+        this.substance = Fingerprint.withoutStatus(json, spec);
         this.managed = hashManagedFields(json, false);
         this.summary = summary;
         this.text = text;
         this.problem = problem;
         this.confidential = confidential;
+    }
+
+    private static List<String> findOtherOwners(JsonObject json, String uid) {
+        var others = new ArrayList<String>();
+        for (JsonObject reference : Json.objects(json, "metadata", "ownerReferences")) {
+            String owner = Json.text(reference, "uid");
+            if (uid.isEmpty() || !owner.equals(uid)) {
+                others.add(owner);
+            }
+        }
+        return List.copyOf(others);
     }
 
     /**
@@ -129,6 +139,7 @@ public final class StoredObject {
         this.owners = List.copyOf(whole.owners);
         this.formerOwners = whole.formerOwners;
         this.deleting = whole.deleting;
+        this.spec = whole.spec;
         this.substance = whole.substance;
         this.managed = whole.managed;
         this.summary = whole.summary;
@@ -235,15 +246,7 @@ public final class StoredObject {
 
     /** A fingerprint of the UID and of everything beside the metadata and the status. */
     public long specFingerprint() {
-        Long known = spec;
-        if (known == null) {
-            JsonObject json = json();
-            json.remove("status");
-            json.addProperty("metadata", uid);
-            known = Fingerprint.of(json);
-            spec = known;
-        }
-        return known;
+        return spec + Fingerprint.of(new JsonPrimitive(uid));
     }
 
     /** The length of the JSON before its compression, in bytes. */

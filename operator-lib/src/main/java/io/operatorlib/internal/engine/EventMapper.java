@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps watch events to the resources that have to be reconciled, and adds their keys to the queue. An event concerns
@@ -212,12 +213,19 @@ final class EventMapper<S, T> {
     }
 
     private void strayChanged(KindRef kind, Change change) {
+        if (!isStray(change.before()) && !isStray(change.after())) {
+            return;
+        }
         Stream.concat(Stream.ofNullable(change.before()), Stream.ofNullable(change.after()))
                 .flatMap(child -> child.formerOwners().stream())
                 .filter(record -> record.isOf(state.observer.primary()))
                 .map(ChildRecord::resource)
                 .distinct()
                 .forEach(key -> add(key, kind, change, change.key() + ", which has no owner any more, has changed"));
+    }
+
+    private static boolean isStray(@Nullable StoredObject child) {
+        return child != null && !child.formerOwners().isEmpty();
     }
 
     private void childChanged(WatchSelector selector, Change change) {

@@ -30,9 +30,12 @@ public final class ManagedFields {
 
     /** The entry of a manager's applies to the object itself; empty if it has none. */
     public static Optional<JsonObject> applied(JsonObject object, String manager) {
-        return entries(object).stream()
-                .filter(entry -> is(entry, manager, "Apply"))
-                .findFirst();
+        for (JsonObject entry : entries(object)) {
+            if (is(entry, manager, "Apply")) {
+                return Optional.of(entry);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Tells whether an entry is about writes to the object itself by this manager and operation. */

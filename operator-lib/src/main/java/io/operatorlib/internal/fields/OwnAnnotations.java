@@ -37,7 +37,12 @@ public final class OwnAnnotations {
 
     /** Tells whether the reconciler of a resource sees an annotation that must not be copied. */
     public static boolean areVisibleIn(Meta resource) {
-        return resource.annotations().keySet().stream().anyMatch(Remembered::isReconcilersAnnotation);
+        for (String name : resource.annotations().keySet()) {
+            if (Remembered.isReconcilersAnnotation(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Removes the copies of a resource's remembered values from an object or a patch, and tells whether it had one. */

@@ -45,7 +45,11 @@ final class OwnedItems {
             return Fingerprint.of(item);
         }
         var identity = new JsonObject();
-        keys.stream().filter(object::has).forEach(key -> identity.add(key, object.get(key)));
+        for (String key : keys) {
+            if (object.has(key)) {
+                identity.add(key, object.get(key));
+            }
+        }
         return Fingerprint.of(identity);
     }
 

@@ -62,7 +62,8 @@ public final class Remembered {
 
     /** As {@link #hashed(String, String)}, with another limit. */
     public static String hashed(String name, String identity, int longest) {
-        String start = Texts.shortened(name, longest - HASH_DIGITS - 1).replaceFirst("\\.$", "");
+        String shortened = Texts.shortened(name, longest - HASH_DIGITS - 1);
+        String start = shortened.endsWith(".") ? shortened.substring(0, shortened.length() - 1) : shortened;
         return start + "-" + hash(new JsonPrimitive(identity)).substring(0, HASH_DIGITS);
     }
 

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -261,14 +262,19 @@ public final class Codec {
     /** Reads the part of an object's metadata that reconcilers use. */
     public Meta meta(JsonObject object) {
         JsonObject meta = Json.object(object, "metadata");
-        var owners = Json.objects(meta, "ownerReferences").stream()
-                .map(owner -> new Meta.Owner(
-                        Json.text(owner, "apiVersion"),
-                        Json.text(owner, "kind"),
-                        Json.text(owner, "name"),
-                        Json.text(owner, "uid"),
-                        Json.flag(owner, "controller")))
-                .toList();
+        var owners = new ArrayList<Meta.Owner>();
+        for (JsonObject owner : Json.objects(meta, "ownerReferences")) {
+            owners.add(new Meta.Owner(
+                    Json.text(owner, "apiVersion"),
+                    Json.text(owner, "kind"),
+                    Json.text(owner, "name"),
+                    Json.text(owner, "uid"),
+                    Json.flag(owner, "controller")));
+        }
+        var finalizers = new ArrayList<String>();
+        for (JsonElement name : Json.list(meta, "finalizers")) {
+            finalizers.add(name.getAsString());
+        }
         return new Meta(
                 Json.text(meta, "namespace"),
                 Json.text(meta, "name"),
@@ -278,9 +284,7 @@ public final class Codec {
                 texts(meta, "labels"),
                 texts(meta, "annotations"),
                 owners,
-                Json.list(meta, "finalizers").stream()
-                        .map(JsonElement::getAsString)
-                        .toList(),
+                finalizers,
                 time(meta, "creationTimestamp"),
                 time(meta, "deletionTimestamp"));
     }

@@ -21,6 +21,8 @@ public final class Fingerprint {
     /** Metadata that changes with every write, but does not describe the object. */
     private static final Set<String> VERSIONS = Set.of("resourceVersion", "managedFields");
 
+    private static final Set<String> BESIDE_SPEC = Set.of("status", "metadata");
+
     private Fingerprint() {}
 
     public static long of(JsonElement json) {
@@ -34,15 +36,24 @@ public final class Fingerprint {
             }
             return sum;
         }
-        return json instanceof JsonPrimitive text && text.isString()
-                ? mixed(TEXT + text(text.getAsString()))
-                : mixed(OTHER + text(json.toString()));
+        return json instanceof JsonPrimitive value
+                ? mixed((value.isString() ? TEXT : OTHER) + text(value.getAsString()))
+                : mixed(OTHER + text("null"));
     }
 
     /** The fingerprint of a Kubernetes object without its status, its resource version and its managed fields. */
     public static long withoutStatus(JsonObject object) {
-        JsonObject meta = Json.object(object, "metadata");
-        return mixed(members(object, Set.of("status", "metadata")) + members(meta, VERSIONS));
+        return withoutStatus(object, ofSpec(object));
+    }
+
+    /** The same, for a caller that has the result of {@link #ofSpec}. */
+    public static long withoutStatus(JsonObject object, long spec) {
+        return mixed(spec + members(Json.object(object, "metadata"), VERSIONS));
+    }
+
+    /** The fingerprint of all members of a Kubernetes object beside its metadata and its status. */
+    public static long ofSpec(JsonObject object) {
+        return members(object, BESIDE_SPEC);
     }
 
     private static long members(JsonObject object, Set<String> without) {

@@ -5,10 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.ResourceKey;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +24,7 @@ public final class Json {
      */
     public static JsonObject parse(String text) {
         try {
-            if (JsonParser.parseReader(Nesting.cut(new StringReader(text))) instanceof JsonObject object) {
+            if (Nesting.parse(text) instanceof JsonObject object) {
                 return object;
             }
         } catch (JsonParseException e) {

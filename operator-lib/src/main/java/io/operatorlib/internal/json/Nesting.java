@@ -3,7 +3,10 @@ package io.operatorlib.internal.json;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -40,6 +43,20 @@ public final class Nesting {
     /** The same JSON text, in which each object and list at level {@value #CUT} is empty. */
     public static Reader cut(Reader text) {
         return new CuttingReader(text);
+    }
+
+    /** Parses a text as if it were {@linkplain #cut cut}. Hardly any text needs that, so it is first read as it is. */
+    static JsonElement parse(String text) {
+        try {
+            var reader = new ShallowReader(text);
+            JsonElement tree = JsonParser.parseReader(reader);
+            if (reader.peek() == JsonToken.END_DOCUMENT) {
+                return tree;
+            }
+        } catch (JsonParseException | IOException tooDeepOrMalformed) {
+            // the second reading cuts the text, or reports its mistake
+        }
+        return JsonParser.parseReader(cut(new StringReader(text)));
     }
 
     /**
@@ -132,6 +149,45 @@ public final class Nesting {
             }
         }
         return null;
+    }
+
+    /** Fails at the first object or list that would be cut. */
+    private static final class ShallowReader extends JsonReader {
+        private int open;
+
+        ShallowReader(String text) {
+            super(new StringReader(text));
+        }
+
+        @Override
+        public void beginObject() throws IOException {
+            descend();
+            super.beginObject();
+        }
+
+        @Override
+        public void beginArray() throws IOException {
+            descend();
+            super.beginArray();
+        }
+
+        @Override
+        public void endObject() throws IOException {
+            open--;
+            super.endObject();
+        }
+
+        @Override
+        public void endArray() throws IOException {
+            open--;
+            super.endArray();
+        }
+
+        private void descend() throws IOException {
+            if (++open >= CUT) {
+                throw new IOException("the text has to be cut");
+            }
+        }
     }
 
     private static final class CuttingReader extends Reader {

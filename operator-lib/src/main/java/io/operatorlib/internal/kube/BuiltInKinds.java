@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The built-in kinds of Kubernetes, by the model classes of client-java. They are listed here, because the classes do
@@ -128,7 +129,14 @@ public final class BuiltInKinds {
                     StorageVersionMigration storageversionmigrations cluster v1beta1
                     """));
 
+    private static final String MODELS = "io.kubernetes.client.openapi.models.";
+
+    /** By the full name of the model class. */
     private static final Map<String, KindRef> BY_CLASS = byClass();
+
+    /** Two kinds are equal whatever their plurals and scopes, so this finds the true ones. */
+    private static final Map<KindRef, KindRef> BY_KIND =
+            BY_CLASS.values().stream().collect(Collectors.toMap(kind -> kind, kind -> kind));
 
     private BuiltInKinds() {}
 
@@ -140,7 +148,7 @@ public final class BuiltInKinds {
             var versions = words.size() > 2 ? words.subList(2, words.size()) : List.of("v1");
             for (String version : versions) {
                 var kind = new KindRef(group, version, words.get(0), words.get(1), namespaced);
-                kinds.put(className(kind), kind);
+                kinds.put(MODELS + className(kind), kind);
             }
         }));
         return Map.copyOf(kinds);
@@ -169,9 +177,7 @@ public final class BuiltInKinds {
 
     /** The kind of a model class; empty if it is not known here. */
     public static Optional<KindRef> find(Class<?> type) {
-        return type.getName().startsWith("io.kubernetes.client.openapi.models.")
-                ? Optional.ofNullable(BY_CLASS.get(type.getSimpleName()))
-                : Optional.empty();
+        return Optional.ofNullable(BY_CLASS.get(type.getName()));
     }
 
     /** The model class of a kind; empty if it is not built in, or if this version of client-java lacks it. */
@@ -180,7 +186,7 @@ public final class BuiltInKinds {
             return Optional.empty();
         }
         try {
-            Class<?> model = Class.forName("io.kubernetes.client.openapi.models." + className(kind));
+            Class<?> model = Class.forName(MODELS + className(kind));
             return Optional.of(model.asSubclass(KubernetesObject.class));
         } catch (ClassNotFoundException e) {
             return Optional.empty();
@@ -189,7 +195,7 @@ public final class BuiltInKinds {
 
     /** The built-in kind with the same group, version and name. */
     public static Optional<KindRef> known(KindRef kind) {
-        return Optional.ofNullable(BY_CLASS.get(className(kind))).filter(kind::equals);
+        return Optional.ofNullable(BY_KIND.get(kind));
     }
 
     /** All built-in kinds, ordered by group and plural. */

@@ -23,12 +23,16 @@ final class LogText {
             Object argument = arguments[i];
             escaped[i] = argument == null || argument instanceof Number || argument instanceof Boolean
                     ? argument
-                    : escape(
-                            LogScope.conceal(MessageFormatter.arrayFormat(PLACEHOLDER, new Object[] {argument}, null)
-                                    .getMessage()),
-                            quoted);
+                    : escape(LogScope.conceal(format(argument)), quoted);
         }
         return escaped;
+    }
+
+    private static String format(Object argument) {
+        return argument instanceof String text
+                ? text
+                : MessageFormatter.arrayFormat(PLACEHOLDER, new Object[] {argument}, null)
+                        .getMessage();
     }
 
     /** @param quoted whether the text stands between quotation marks, so that its own and its backslashes need an escape too */

@@ -205,7 +205,7 @@ public final class WorkloadInspector {
      * status gets it: another one would not remove it again.
      */
     public <T> Plan<T> report(ResourceKey resource, Plan<T> plan) {
-        if (plan.status() == null || !custom) {
+        if (plan.status() == null || !custom || (plan.events().isEmpty() && !resources.containsKey(resource))) {
             return plan;
         }
         List<String> needs = plan.events().stream()

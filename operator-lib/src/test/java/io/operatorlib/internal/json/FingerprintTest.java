@@ -16,6 +16,15 @@ class FingerprintTest {
         return Fingerprint.withoutStatus(Json.parse(json));
     }
 
+    /** Revisions store fingerprints, so another result would restart pods after an upgrade. */
+    @Test
+    void theResultIsTheStoredOneForEachTypeOfValue() {
+        var object = Json.parse("{\"a\":[1,-2.50,1e3,true,false,null,\"é\"],\"b\":{}}");
+        object.addProperty("c", 1e21);
+        object.addProperty("d", 7L);
+        assertThat(Fingerprint.of(object)).isEqualTo(8104014290620393211L);
+    }
+
     @Test
     void theOrderOfMembersMakesNoDifference() {
         assertThat(of("{\"a\":1,\"b\":{\"c\":[1,2],\"d\":null}}"))

@@ -93,6 +93,8 @@ class JsonTest {
         assertThatThrownBy(() -> Json.parse("[]")).isInstanceOf(CodecException.class);
         assertThatThrownBy(() -> Json.parse("{\"a\":")).isInstanceOf(CodecException.class);
         assertThatThrownBy(() -> Json.parse("")).isInstanceOf(CodecException.class);
+        assertThatThrownBy(() -> Json.parse("{}{}")).isInstanceOf(CodecException.class);
+        assertThatThrownBy(() -> Json.parse("{} x")).isInstanceOf(CodecException.class);
     }
 
     @ParameterizedTest

@@ -221,8 +221,11 @@ public final class Caches {
      * @throws IllegalArgumentException if they are not watched
      */
     public KindCache of(WatchSelector selector) {
-        return Optional.ofNullable(caches.get(selector))
-                .orElseThrow(() -> new IllegalArgumentException("no controller watches " + selector));
+        KindCache cache = caches.get(selector);
+        if (cache == null) {
+            throw new IllegalArgumentException("no controller watches " + selector);
+        }
+        return cache;
     }
 
     /** The cache of all whole objects of a kind; empty where they are not watched. */
@@ -356,7 +359,10 @@ public final class Caches {
 
         /** The objects with this owner, ordered by key. Those of an owner in a namespace can only be there. */
         public List<StoredObject> ownedBy(ResourceKey owner, String uid) {
-            return sorted(near(owner).stream().flatMap(informer -> informer.store().ownedBy(uid).stream()));
+            List<Informer> near = near(owner);
+            return near.size() == 1
+                    ? near.get(0).store().ownedBy(uid)
+                    : sorted(near.stream().flatMap(informer -> informer.store().ownedBy(uid).stream()));
         }
 
         /** The children of a resource that have lost their owner reference, ordered by key. */
@@ -378,8 +384,12 @@ public final class Caches {
 
         /** Tells whether the API server serves the kind, as far as it is known for a resource. */
         public boolean served(ResourceKey resource) {
-            return near(resource).stream()
-                    .noneMatch(informer -> informer.health().absent());
+            for (Informer informer : near(resource)) {
+                if (informer.health().absent()) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         /** Tells whether the namespace of this key is skipped, because the operator may not watch it. */
@@ -397,8 +407,12 @@ public final class Caches {
 
         /** Tells whether this cache shows a write, as {@link io.operatorlib.internal.cache.Store#reflects} does. */
         public boolean reflects(ResourceKey key, String version, long repliedAt) {
-            return covering(key.namespace()).stream()
-                    .allMatch(informer -> informer.store().reflects(version, repliedAt));
+            for (Informer informer : covering(key.namespace())) {
+                if (!informer.store().reflects(version, repliedAt)) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         private List<Informer> covering(String namespace) {

@@ -59,9 +59,12 @@ public record CrdRegistration(
 
     /** The operator's conversion that has this hub. */
     public Optional<Conversion<?, ?>> conversionOf(KindRef hub) {
-        return conversions.stream()
-                .filter(conversion -> KindRef.of(conversion.hub()).equals(hub))
-                .findFirst();
+        for (Conversion<?, ?> conversion : conversions) {
+            if (KindRef.of(conversion.hub()).equals(hub)) {
+                return Optional.of(conversion);
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -101,11 +101,15 @@ public final class StepTargets implements StepName.Kinds {
 
     /** The kind of the object that a step concerns. */
     public Optional<KindRef> kindOf(Step step) {
-        return object(step).flatMap(this::kind).or(() -> observed(step).flatMap(this::kind));
+        if (step instanceof Step.OnBuilt built) {
+            return kind(built.object());
+        }
+        return step instanceof Step.OnObserved change ? kind(change.target()) : Optional.empty();
     }
 
     public Optional<KindRef> kind(KubernetesObject object) {
-        return Optional.ofNullable(declared.get(object.getClass())).or(() -> ObjectCodec.kindOf(object));
+        KindRef kind = declared.get(object.getClass());
+        return kind == null ? ObjectCodec.kindOf(object) : Optional.of(kind);
     }
 
     /**

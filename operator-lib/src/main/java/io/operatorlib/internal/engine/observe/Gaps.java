@@ -1,8 +1,8 @@
 package io.operatorlib.internal.engine.observe;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What an observation may lack, as sentences for people.
@@ -16,15 +16,15 @@ public record Gaps(List<String> namespaces, Optional<String> status, List<String
     public static final Gaps NONE = new Gaps(List.of(), Optional.empty(), List.of());
 
     Gaps plus(Optional<String> ownStatus, List<String> unreadable) {
-        return new Gaps(
-                namespaces,
-                ownStatus,
-                Stream.concat(objects.stream(), unreadable.stream()).toList());
+        var all = new ArrayList<>(objects);
+        all.addAll(unreadable);
+        return new Gaps(namespaces, ownStatus, List.copyOf(all));
     }
 
     public List<String> all() {
-        return Stream.of(namespaces.stream(), status.stream(), objects.stream())
-                .flatMap(each -> each)
-                .toList();
+        var all = new ArrayList<>(namespaces);
+        status.ifPresent(all::add);
+        all.addAll(objects);
+        return all;
     }
 }

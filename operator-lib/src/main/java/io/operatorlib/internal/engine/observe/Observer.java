@@ -355,10 +355,13 @@ public final class Observer<S, T> {
             Consumer<Children<?>> whole,
             SeenSecrets values) {
         Caches.KindCache cache = caches.of(WatchSelector.of(selection));
-        List<StoredObject> stored = cache.ownedBy(owner.key(), owner.uid()).stream()
-                .flatMap(child -> cache.withContent(child).stream())
-                .filter(child -> child.owners().contains(owner.uid()))
-                .toList();
+        List<StoredObject> stored = new ArrayList<>();
+        for (StoredObject cached : cache.ownedBy(owner.key(), owner.uid())) {
+            StoredObject child = cache.withContent(cached).orElse(null);
+            if (child != null && child.owners().contains(owner.uid())) {
+                stored.add(child);
+            }
+        }
         stored = foreground.addTo(stored, cache, owner);
         if (UnownedSecrets.isSecret(cache.selector().kind())) {
             stored = secrets.addTo(stored, cache, builder.build());

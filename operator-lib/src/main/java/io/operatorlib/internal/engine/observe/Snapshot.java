@@ -19,7 +19,13 @@ public record Snapshot<S, T>(JsonObject object, Observed<S, T> seen, List<Childr
 
     /** Why a child that was read could not be decoded. */
     public Optional<RuntimeException> findFailedRead() {
-        return children.stream().flatMap(kind -> kind.failure().stream()).findFirst();
+        for (Children<?> kind : children) {
+            Optional<RuntimeException> failure = kind.failure();
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return Optional.empty();
     }
 
     public Meta meta() {

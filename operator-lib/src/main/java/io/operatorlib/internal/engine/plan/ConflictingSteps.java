@@ -4,13 +4,14 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.operatorlib.internal.engine.secrets.SecretRotation;
 import io.operatorlib.internal.kube.BuiltInKinds;
+import io.operatorlib.internal.steps.Facts;
 import io.operatorlib.internal.steps.PlanTree;
 import io.operatorlib.internal.steps.Step;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Refuses a plan whose steps would undo each other in every reconcile. */
 final class ConflictingSteps {
@@ -47,17 +48,22 @@ final class ConflictingSteps {
         var marks = new HashSet<String>();
         // a plan may apply a Job, and wait for it further down
         var jobs = new HashSet<KubernetesObject>();
-        Stream.concat(
-                        tree.findAll(Step.RollOut.class).stream()
-                                .filter(rollout -> !rollout.facts().marks().isEmpty() && jobs.add(rollout.workload()))
-                                .flatMap(rollout -> rollout.facts().marks().stream()),
-                        tree.findAll(Step.PerformOnClaims.class).stream()
-                                .flatMap(work -> work.facts().marks().stream()))
-                .filter(mark -> !marks.add(mark))
-                .findFirst()
-                .ifPresent(mark -> {
-                    throw new IllegalArgumentException("two steps write " + mark + ": give each step a key of its own");
-                });
+        for (Step.RollOut rollout : tree.findAll(Step.RollOut.class)) {
+            if (!rollout.facts().marks().isEmpty() && jobs.add(rollout.workload())) {
+                addMarks(rollout.facts(), marks);
+            }
+        }
+        for (Step.PerformOnClaims work : tree.findAll(Step.PerformOnClaims.class)) {
+            addMarks(work.facts(), marks);
+        }
+    }
+
+    private static void addMarks(Facts facts, Set<String> earlier) {
+        for (String mark : facts.marks()) {
+            if (!earlier.add(mark)) {
+                throw new IllegalArgumentException("two steps write " + mark + ": give each step a key of its own");
+            }
+        }
     }
 
     /** Throws {@link IllegalArgumentException} if another step writes the record of an action on claims. */

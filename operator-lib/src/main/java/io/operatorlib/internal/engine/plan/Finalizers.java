@@ -36,8 +36,11 @@ final class Finalizers<S, T> {
 
     /** The first cleanup for which the deletion of a resource waits. */
     Optional<DeclaredCleanup<S, T>> findDue(Meta resource) {
+        if (!resource.deleting()) {
+            return Optional.empty();
+        }
         return cleanups.stream()
-                .filter(cleanup -> resource.deleting() && resource.finalizers().contains(cleanup.finalizer()))
+                .filter(cleanup -> resource.finalizers().contains(cleanup.finalizer()))
                 .findFirst();
     }
 

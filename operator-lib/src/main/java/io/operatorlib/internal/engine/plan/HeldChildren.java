@@ -73,13 +73,13 @@ final class HeldChildren {
      */
     boolean hold(PlanRun<?, ?> run, Collection<String> finalizers) {
         Meta resource = run.from().meta();
+        if ((foreground.finalizers().isEmpty() && !LeftChildren.areWantedBy(run.from())) || resource.deleting()) {
+            return false;
+        }
         Optional<CleanupHold> wanted = foreground.finalizers().stream()
                 .filter(finalizers::contains)
                 .reduce((earlier, later) -> later)
                 .map(finalizer -> new CleanupHold(resource.uid(), finalizer));
-        if ((foreground.finalizers().isEmpty() && !LeftChildren.areWantedBy(run.from())) || resource.deleting()) {
-            return false;
-        }
         Map<ObjectRef, StoredObject> children = findChildren(run);
         boolean changed = false;
         for (ObjectRef target : run.attempt().written()) {

@@ -119,7 +119,12 @@ final class Pruner {
 
     /** The kinds that some of these steps prune. */
     Set<KindRef> prunedBy(List<Step.Prune> steps) {
-        return steps.stream().flatMap(this::selectors).map(WatchSelector::kind).collect(Collectors.toSet());
+        return steps.isEmpty()
+                ? Set.of()
+                : steps.stream()
+                        .flatMap(this::selectors)
+                        .map(WatchSelector::kind)
+                        .collect(Collectors.toSet());
     }
 
     /** Remembers a child that is about to be applied if no watch would show it, so that it can be pruned later. */

@@ -1,6 +1,5 @@
 package io.operatorlib.internal.engine.plan;
 
-import com.google.common.collect.Maps;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
@@ -8,6 +7,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.steps.StepName;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +79,13 @@ final class StepLog {
 
     /** The conditions and Events that would tell of work which is not done. */
     Set<Object> findWithheld() {
-        return Maps.filterValues(reports, counts -> !counts).keySet();
+        var withheld = new HashSet<Object>();
+        for (var report : reports.entrySet()) {
+            if (!report.getValue()) {
+                withheld.add(report.getKey());
+            }
+        }
+        return withheld;
     }
 
     /** Records that a step has changed something. */

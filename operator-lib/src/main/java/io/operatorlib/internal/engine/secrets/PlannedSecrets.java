@@ -19,7 +19,10 @@ public final class PlannedSecrets {
     /** Adds the values of these single steps to those that the attempt conceals. */
     public static void conceal(ReconcileAttempt attempt, List<Step> plan, StepTargets targets) {
         for (Step step : plan) {
-            targets.kindOf(step).filter(SeenSecrets::isSecret).ifPresent(kind -> add(attempt, kind, step));
+            KindRef kind = targets.kindOf(step).orElse(null);
+            if (kind != null && SeenSecrets.isSecret(kind)) {
+                add(attempt, kind, step);
+            }
         }
     }
 

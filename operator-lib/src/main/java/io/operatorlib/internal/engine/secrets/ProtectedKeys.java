@@ -108,6 +108,9 @@ public final class ProtectedKeys {
                 SecretDocument.removeOwner(desired.json(), from.meta().uid());
             }
         }
+        if (keys.isEmpty()) {
+            return desired;
+        }
         requireKept(target, keys, live, Json.merged(live, desired.json()));
         keys.stream()
                 .filter(key -> isApplied(live, key))

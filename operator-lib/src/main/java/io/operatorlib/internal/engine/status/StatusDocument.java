@@ -48,6 +48,9 @@ public final class StatusDocument {
     /** The reason of a {@code Ready} that only stands in for a missing one, and goes when a plan has been carried out. */
     private static final String PLAN_UNFINISHED = "PlanUnfinished";
 
+    private static final Condition CARRIED_OUT =
+            Condition.of(Condition.RECONCILED, true, "Reconciled", "the last plan was carried out");
+
     private static final String CONDITIONS = "conditions";
     private static final String GENERATION = "observedGeneration";
     private static final String TRANSITION = "lastTransitionTime";
@@ -289,9 +292,12 @@ public final class StatusDocument {
 
     /** The condition of a type in a status. */
     static Optional<JsonObject> condition(JsonObject status, String type) {
-        return Json.objects(status, CONDITIONS).stream()
-                .filter(condition -> Json.text(condition, "type").equals(type))
-                .findFirst();
+        for (JsonObject condition : Json.objects(status, CONDITIONS)) {
+            if (Json.text(condition, "type").equals(type)) {
+                return Optional.of(condition);
+            }
+        }
+        return Optional.empty();
     }
 
     static boolean hasReason(JsonObject status, String type, String... reasons) {
@@ -328,7 +334,7 @@ public final class StatusDocument {
         if (outcome instanceof Outcome.Failed failed) {
             return Condition.of(Condition.RECONCILED, false, failed.reason(), message(failed));
         }
-        return Condition.of(Condition.RECONCILED, true, "Reconciled", "the last plan was carried out");
+        return CARRIED_OUT;
     }
 
     /** Tells whether a status shows a failure. */
@@ -357,10 +363,13 @@ public final class StatusDocument {
     /** A type that several conditions of a planned status have. */
     static Optional<String> findRepeatedType(JsonObject status) {
         var types = new TreeSet<String>();
-        return Json.objects(status, CONDITIONS).stream()
-                .map(condition -> Json.text(condition, "type"))
-                .filter(type -> !types.add(type))
-                .findFirst();
+        for (JsonObject condition : Json.objects(status, CONDITIONS)) {
+            String type = Json.text(condition, "type");
+            if (!types.add(type)) {
+                return Optional.of(type);
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -32,6 +32,7 @@ import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -388,14 +389,16 @@ public final class StatusWriter<S, T> {
                             "ConditionRepeated",
                             "the status has several conditions of the type " + type
                                     + ": to store all, set ControllerOptions.plainStatus"));
-            document.plan(
-                    planned,
-                    plan.conditions().stream()
-                            .map(condition -> conceal(attempt, condition))
-                            .toList());
-            plan.conditions().stream()
-                    .filter(withheld::contains)
-                    .forEach(condition -> document.withhold(condition.type()));
+            var concealed = new ArrayList<Condition>();
+            for (Condition condition : plan.conditions()) {
+                concealed.add(conceal(attempt, condition));
+            }
+            document.plan(planned, concealed);
+            for (Condition condition : plan.conditions()) {
+                if (withheld.contains(condition)) {
+                    document.withhold(condition.type());
+                }
+            }
         } else if (outcome instanceof Outcome.Done && pendingPoll.isEmpty()) {
             document.advanceGeneration();
         }

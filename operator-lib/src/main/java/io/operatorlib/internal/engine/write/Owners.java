@@ -12,6 +12,7 @@ import io.operatorlib.internal.formats.CleanupHold;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectRef;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -43,15 +44,23 @@ public final class Owners {
 
     /** Tells whether an object has an owner reference to this UID. */
     public static boolean include(JsonObject object, String uid) {
-        return references(object).stream()
-                .anyMatch(owner -> Json.text(owner, "uid").equals(uid));
+        for (JsonObject owner : references(object)) {
+            if (Json.text(owner, "uid").equals(uid)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The owner references of an object, without that of a {@link CleanupHold}. */
     public static List<JsonObject> references(JsonObject object) {
-        return Json.objects(object, "metadata", "ownerReferences").stream()
-                .filter(owner -> !CleanupHold.isItself(owner, object))
-                .toList();
+        var references = new ArrayList<JsonObject>();
+        for (JsonObject owner : Json.objects(object, "metadata", "ownerReferences")) {
+            if (!CleanupHold.isItself(owner, object)) {
+                references.add(owner);
+            }
+        }
+        return references;
     }
 
     /** Refuses an owner reference that the garbage collector cannot resolve. */

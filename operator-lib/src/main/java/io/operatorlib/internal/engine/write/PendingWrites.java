@@ -8,6 +8,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.kube.ObjectRef;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,9 +86,12 @@ public final class PendingWrites {
     }
 
     void written(ResourceKey resource, ObjectRef target, JsonObject result, long repliedAt) {
-        var where = caches.holding(target.kind()).stream()
-                .filter(cache -> cache.covers(target.key()) && cache.selector().matches(result))
-                .toList();
+        var where = new ArrayList<Caches.KindCache>(1);
+        for (Caches.KindCache cache : caches.holding(target.kind())) {
+            if (cache.covers(target.key()) && cache.selector().matches(result)) {
+                where.add(cache);
+            }
+        }
         expect(resource, target, new Expected.Written(Json.resourceVersion(result), repliedAt, where));
     }
 
@@ -104,9 +108,13 @@ public final class PendingWrites {
     }
 
     private void expect(ResourceKey resource, ObjectRef target, Expected what) {
-        if (caches.holding(target.kind()).stream().anyMatch(cache -> cache.covers(target.key()))) {
-            synchronized (this) {
-                pending.computeIfAbsent(resource, any -> new LinkedHashMap<>()).put(target, what);
+        for (Caches.KindCache cache : caches.holding(target.kind())) {
+            if (cache.covers(target.key())) {
+                synchronized (this) {
+                    pending.computeIfAbsent(resource, any -> new LinkedHashMap<>())
+                            .put(target, what);
+                }
+                return;
             }
         }
     }
@@ -151,6 +159,9 @@ public final class PendingWrites {
 
     /** Tells whether the caches show all writes for a resource. If not, the resource waits for their events. */
     public boolean seen(ResourceKey resource) {
+        if (none(resource)) {
+            return true;
+        }
         var open = snapshot(resource);
         // registered before the check, so that an event that arrives in between is not missed
         awaitEvents(resource, open.keySet());

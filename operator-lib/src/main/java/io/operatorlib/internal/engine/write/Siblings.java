@@ -143,7 +143,11 @@ public final class Siblings {
 
     /** The field managers of the controllers that have planned for a resource, and have never named this object. */
     synchronized List<String> strangersTo(Meta resource, ObjectRef child) {
-        return views.getOrDefault(resource.key(), Map.of()).entrySet().stream()
+        var known = views.get(resource.key());
+        if (known == null) {
+            return List.of();
+        }
+        return known.entrySet().stream()
                 .filter(view -> !view.getValue().named().contains(child))
                 .map(Map.Entry::getKey)
                 .sorted()

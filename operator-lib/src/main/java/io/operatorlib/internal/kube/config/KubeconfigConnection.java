@@ -74,14 +74,18 @@ final class KubeconfigConnection implements Connection {
         return headers.build();
     }
 
+    @SuppressWarnings(
+            "ReferenceEquality") // the certificates are compared once for each reading of the files, not for each
+    // request
     private OkHttpClient client(TlsIdentity identity) throws IOException {
         Secured now = secured;
-        return now != null && now.identity().equals(identity) ? now.http() : secure(identity);
+        return now != null && now.identity() == identity ? now.http() : secure(identity);
     }
 
     private synchronized OkHttpClient secure(TlsIdentity identity) throws IOException {
         Secured now = secured;
         if (now != null && now.identity().equals(identity)) {
+            secured = new Secured(identity, now.http());
             return now.http();
         }
         OkHttpClient.Builder client = clients.get();

@@ -188,7 +188,7 @@ public final class Measurements {
     }
 
     private void remove(String name) throws Exception {
-        admin.delete(name);
+        admin.abandon(name); // members that stop together wait for each other
         admin.deleteClaims(name);
         until("nothing of " + name, () -> admin.cluster(name).isEmpty() && admin.remainingObjects(name) == 0);
     }

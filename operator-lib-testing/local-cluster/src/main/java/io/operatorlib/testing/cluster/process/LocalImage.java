@@ -30,9 +30,11 @@ public record LocalImage(
 
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** Keeps a Java of 24 or later from complaining in each log of protobuf's use of {@code sun.misc.Unsafe}. */
-    private static final List<String> UNSAFE_ALLOWED =
-            List.of("-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow");
+    /** Keeps a Java of 24 or later from complaining in each log of protobuf's use of {@code sun.misc.Unsafe}, and of Netty's native library. */
+    private static final List<String> QUIET_JAVA = List.of(
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "--sun-misc-unsafe-memory-access=allow",
+            "--enable-native-access=ALL-UNNAMED");
 
     /** The entry point that marks a simulated image. */
     private static final List<String> NO_PROGRAM = List.of("<simulated>");
@@ -101,7 +103,7 @@ public record LocalImage(
                 .toList();
         var entrypoint = new ArrayList<String>();
         entrypoint.add(home.resolve("bin/java").toString());
-        entrypoint.addAll(UNSAFE_ALLOWED);
+        entrypoint.addAll(QUIET_JAVA);
         entrypoint.addAll(List.of(jvmOptions));
         entrypoint.addAll(List.of("-cp", String.join(File.pathSeparator, entries), mainClass));
         return new LocalImage(pattern, files, Map.of("PATH", home + "/bin:" + PATH), entrypoint, List.of());

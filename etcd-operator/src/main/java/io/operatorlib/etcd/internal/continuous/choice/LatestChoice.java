@@ -195,11 +195,21 @@ final class LatestChoice {
         var end = point.end();
         return !stored.denied().isEmpty()
                 || isSetBackAfter(point)
+                || hasLaterSnapshotOfRevision(point)
                 || listEnds(stored)
                         .anyMatch(
                                 other -> other.clusterId().equals(point.chain().clusterId())
                                         ? other.revision() > point.revision()
                                                 && histories.isLast(histories.at(other.clusterId(), other.time()))
                                         : other.time().isAfter(end));
+    }
+
+    /** A change of users or roles raises no revision, so such a snapshot may have other ones. */
+    private boolean hasLaterSnapshotOfRevision(Point point) {
+        return stored.listing().snapshots().stream()
+                .map(Snapshot::manifest)
+                .anyMatch(other -> other.clusterId().equals(point.chain().clusterId())
+                        && other.revision() == point.revision()
+                        && other.time().isAfter(point.end()));
     }
 }

@@ -407,6 +407,15 @@ final class ReplayCommandTest {
         assertThat(replay("latest").number("revision")).isEqualTo(9);
     }
 
+    /** A change of users or roles raises no revision. */
+    @Test
+    void theLatestStateIsTheLaterOfTwoSnapshotsWithTheSameRevision() throws IOException {
+        storeSnapshot("b", "a", 9, true, "hourly", Instant.ofEpochSecond(20));
+        storeSnapshot("c", "a", 9, true, "manual", Instant.ofEpochSecond(30));
+
+        assertThat(replay("latest", "--owner=shop/hourly").text("key")).endsWith("/c.db");
+    }
+
     @Test
     void anOptionalRestoreDoesNotOverlookChangesWhoseSnapshotsAreGone() throws IOException {
         storeSegment("a-5-9-5000-9000");

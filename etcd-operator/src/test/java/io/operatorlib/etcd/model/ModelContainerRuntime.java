@@ -11,6 +11,7 @@ import io.operatorlib.testing.cluster.kubelet.ContainerRuntime.ProbeResult;
 import io.operatorlib.testing.cluster.kubelet.ModelContainers;
 import io.operatorlib.testing.cluster.kubelet.ProbeAction;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,8 @@ public final class ModelContainerRuntime implements ModelContainers.Programs<Dat
     private final EtcdModel model;
     private final ModelContainers<DataDir> containers;
     private final Map<String, Runnable> unreported = new TreeMap<>();
+
+    private final Set<String> missingTags = new HashSet<>();
     private final Map<String, EtcdRelease> contents = new TreeMap<>();
     private final Set<String> started = new TreeSet<>();
     private final ModelSnapshots snapshots;
@@ -62,6 +65,11 @@ public final class ModelContainerRuntime implements ModelContainers.Programs<Dat
         pulls = whether;
     }
 
+    /** Removes the images of a release from all registries. */
+    public void lacks(String version) {
+        missingTags.add(":v" + version);
+    }
+
     /** Loses the node of a member: its process ends, and the kubelet reports that only when the node {@link #returns}. */
     public void vanishes(EtcdProcess member) {
         unreported.put(member.flags.name(), () -> {});
@@ -87,7 +95,10 @@ public final class ModelContainerRuntime implements ModelContainers.Programs<Dat
         if (pulls && name.contains("busybox:")) {
             return Optional.of(new Image("model/" + name, List.of("sh"), List.of()));
         }
-        return pulls && name.contains("etcd:") && !name.contains("nonexistent")
+        return pulls
+                        && name.contains("etcd:")
+                        && !name.contains("nonexistent")
+                        && missingTags.stream().noneMatch(name::endsWith)
                 ? Optional.of(new Image("model/" + name, List.of("etcd"), List.of()))
                 : Optional.empty();
     }

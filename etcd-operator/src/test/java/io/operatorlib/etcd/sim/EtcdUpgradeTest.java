@@ -284,6 +284,28 @@ class EtcdUpgradeTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSingleMemberDoesNotSkipAnIntermediateReleaseThatCannotBePulled(boolean persistent) {
+        play(EtcdUpgradeTest::cluster, cluster -> {
+            cluster.runtime().lacks("3.5.35");
+            if (persistent) {
+                cluster.version("3.5.30").withStorage().createOnVolumes(1);
+            } else {
+                cluster.version("3.5.30").create(1);
+            }
+            cluster.converges(1);
+
+            cluster.version("3.6.16");
+            cluster.sim().pass(Duration.ofMinutes(8));
+            assertThat(cluster.model().running(process -> true)).isEmpty();
+            assertThat(cluster.state().condition("Ready")).contains("3.5.35");
+
+            cluster.editSpec("upgradePath", "[\"3.5.33\"]");
+            cluster.converges(1);
+        });
+    }
+
     @Test
     void anImageOfALaterVersionExitsBeforeItJoinsAnOldCluster() {
         play(false, "3.4.23", cluster -> {

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 
 /** What omitted fields mean after a revert halfway, after a loss of the members, and after a deletion. */
@@ -166,6 +168,24 @@ class OmittedFieldsTest {
         site.kubernetes.create(site.delete("foregroundDeletion"));
         site.isBack();
         assertThat(readSecret(site, "db-client")).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.6.61", "3.7.61"})
+    void aMistypedVersionIsCorrectedAfterADeletion(String typo) {
+        var site = shortest();
+        site.cluster.runtime().lacks(typo);
+        runs(site, 1);
+        site.cluster.version(typo);
+        site.await(
+                "the pull fails",
+                () -> site.kubernetes.list(TestCluster.PODS).toString().contains("ErrImagePull"));
+        var manifest = site.loseAllButVolumes();
+
+        site.cluster.version("3.6.16");
+        manifest.getAsJsonObject("spec").addProperty("version", "3.6.16");
+        site.kubernetes.create(manifest);
+        site.isBack();
     }
 
     @Test

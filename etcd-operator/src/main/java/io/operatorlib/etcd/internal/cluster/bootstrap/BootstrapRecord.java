@@ -58,7 +58,7 @@ public record BootstrapRecord(
     public static final String WIPING = EtcdCluster.GROUP + "/wiping";
     public static final String HIBERNATING = EtcdCluster.GROUP + "/hibernating";
 
-    /** The cluster version on which all members last agreed, for example {@code 3.6}. */
+    /** The cluster version on which all members last agreed, for example {@code 3.6}. A claim gets a copy with unproven settings. */
     public static final String CLUSTER_VERSION = EtcdCluster.GROUP + "/cluster-version";
 
     /** The generation of a spec whose edits an earlier release of the operator has refused. */

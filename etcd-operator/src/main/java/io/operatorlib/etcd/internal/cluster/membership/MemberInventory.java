@@ -20,6 +20,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.StorageSizes;
 import io.operatorlib.etcd.internal.cluster.naming.Addresses;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.secrets.OperatorUser;
@@ -215,6 +216,13 @@ public record MemberInventory(
         }
         members.sort(Comparator.comparing(this::madeAt).thenComparing(Member::name));
         return members;
+    }
+
+    /** Tells whether a member's volume claim has settings with which the member has not served yet. */
+    public boolean isUnproven(String name) {
+        var claim = claims.get(name);
+        return claim != null
+                && Ownership.meta(claim.getMetadata()).annotations().containsKey(Annotations.UNPROVEN);
     }
 
     /** Tells whether a pod exists and is not being deleted. */

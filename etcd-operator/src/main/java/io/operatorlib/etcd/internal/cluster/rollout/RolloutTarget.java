@@ -10,12 +10,12 @@ import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /**
  * What the members should become now, on their way to the spec.
@@ -62,6 +62,7 @@ public record RolloutTarget(
      * @param templates of all members
      * @param observed the releases that members run now, as far as they are known
      * @param peerUrls of the members, as far as they are known
+     * @param untried whether a member may never have run the release of its template
      */
     public static RolloutTarget of(
             Observed<ClusterSpec, ?> seen,
@@ -69,8 +70,9 @@ public record RolloutTarget(
             MemberTemplate current,
             Collection<MemberTemplate> templates,
             Collection<EtcdRelease> observed,
-            Collection<String> peerUrls) {
-        var target = of(seen, record, current, templates, observed);
+            Collection<String> peerUrls,
+            boolean untried) {
+        var target = of(seen, record, current, templates, observed, untried);
         return target.isActive()
                 ? new TlsTransition(target.template().tls(), templates, peerUrls).applied(target)
                 : target;
@@ -81,7 +83,8 @@ public record RolloutTarget(
             BootstrapRecord record,
             MemberTemplate current,
             Collection<MemberTemplate> templates,
-            Collection<EtcdRelease> observed) {
+            Collection<EtcdRelease> observed,
+            boolean untried) {
         var declared = MemberTemplate.of(seen).trustingAs(current);
         var spec = seen.spec();
         if (templates.stream()
@@ -127,10 +130,14 @@ public record RolloutTarget(
         if (!record.rollouts().known() || minor.isEmpty()) {
             return waiting(current, declared, "the cluster version is being read", OptionalInt.empty());
         }
-        var running = Stream.concat(
-                        templates.stream().flatMap(template -> template.release().stream()), observed.stream())
-                .toList();
-        var next = UpgradePath.next(minor.get(), running, declared.release().orElseThrow(), spec.releasesOfPath());
+        var release = declared.release().orElseThrow();
+        var running = new ArrayList<>(observed);
+        templates.forEach(template -> template.release().ifPresent(running::add));
+        if (untried && observed.isEmpty() && release.minor() > minor.get()) {
+            // its data may be of any patch, so it must not skip the release that an upgrade needs first
+            running.add(new EtcdRelease(minor.get(), 0));
+        }
+        var next = UpgradePath.next(minor.get(), running, release, spec.releasesOfPath());
         if (next instanceof UpgradePath.Refused no) {
             return refused(current, no.why());
         }

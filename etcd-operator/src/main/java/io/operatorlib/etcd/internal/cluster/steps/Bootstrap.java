@@ -280,15 +280,30 @@ public final class Bootstrap {
                 .forEach(claim -> BootstrapRecord.history(
                                 Ownership.meta(claim.getMetadata()).annotations())
                         .forEach(Objects.requireNonNull(map.getMetadata())::putAnnotationsItem));
+        findVersionOnClaims()
+                .ifPresent(version -> Objects.requireNonNull(map.getMetadata())
+                        .putAnnotationsItem(BootstrapRecord.CLUSTER_VERSION, version));
+        var plan = Plan.<ClusterStatus>withoutStatus().create(map);
         return Contribution.waiting(
-                Plan.<ClusterStatus>withoutStatus()
-                        .create(map)
-                        .warningEvent(
+                // without pods, the record has gone with an earlier EtcdCluster, which is no news
+                uids.isEmpty()
+                        ? plan
+                        : plan.warningEvent(
                                 "LatchRestored",
-                                "the ConfigMap " + name + " was deleted, and recreated from the members'"
-                                        + " annotations"),
+                                "the ConfigMap " + name + " was deleted, and recreated from the members' annotations"),
                 Reason.CHANGING,
                 "the ConfigMap " + name + " was deleted, and is being recreated from the members' annotations");
+    }
+
+    /** The cluster version from before an edit that has not worked yet. On a claim with proven settings, it is outdated. */
+    private Optional<String> findVersionOnClaims() {
+        return inventory.claims().entrySet().stream()
+                .filter(claim -> inventory.isUnproven(claim.getKey()))
+                .map(claim -> Ownership.meta(claim.getValue().getMetadata())
+                        .annotations()
+                        .get(BootstrapRecord.CLUSTER_VERSION))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     /** Tells whether a seed member has a pod that can still run. */

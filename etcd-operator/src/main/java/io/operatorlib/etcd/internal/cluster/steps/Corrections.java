@@ -10,8 +10,6 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.membership.MemberInventory;
-import io.operatorlib.etcd.internal.cluster.naming.Annotations;
-import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.PodStart;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
 import io.operatorlib.etcd.internal.cluster.rollout.RolloutTarget;
@@ -116,7 +114,7 @@ public final class Corrections {
         }
         var next = patches.renderPod(wanted.get());
         var change = empty.dryRun(next).and(patches.store(wanted.get(), /* proven= */ false));
-        boolean takesSpec = isUnproven(member) || view.record().hibernating();
+        boolean takesSpec = inventory.isUnproven(member) || view.record().hibernating();
         if (view.lastOutcome() instanceof Outcome.Failed failed
                 && failed.refused()
                 && (takesSpec || failed.concerns("Pod", member) || !isSpecStuck())) {
@@ -169,15 +167,9 @@ public final class Corrections {
                 || pod.health().nodeAway()) {
             return false;
         }
-        return isUnproven(member)
+        return inventory.isUnproven(member)
                 || isOnlyOneOfItsKind(member)
                 || (isStuck(pod) && (!isSpecStuck() || pod.isUnreadyFor(HOPELESS, view.now())));
-    }
-
-    private boolean isUnproven(String member) {
-        var claim = inventory.claims().get(member);
-        return claim != null
-                && Ownership.meta(claim.getMetadata()).annotations().containsKey(Annotations.UNPROVEN);
     }
 
     /** Members without a volume and those of earlier releases have no mark: only another member proves their settings. */
@@ -221,7 +213,7 @@ public final class Corrections {
         if (view.hasFormed() && (view.findMembership().isEmpty() || view.awaitsDatabaseSize())) {
             wanted = wanted.keepQuotaOf(has);
         }
-        if (!inventory.pods().containsKey(member) && view.record().hibernating() && !isUnproven(member)) {
+        if (!inventory.pods().containsKey(member) && view.record().hibernating() && !inventory.isUnproven(member)) {
             // all members start at once, whereas version and encryption have to change one member at a time
             wanted = (has.release().equals(wanted.release()) ? wanted : wanted.withImageOf(has)).with(has.tls());
         }
@@ -232,7 +224,7 @@ public final class Corrections {
     private Optional<MemberTemplate> findWantedAtPresentVersion(String member) {
         var target = view.target();
         boolean versionWaits = target.downgrade().isPresent() || view.gate().holds(target);
-        if (!versionWaits || !(isUnproven(member) || isOnlyOneOfItsKind(member))) {
+        if (!versionWaits || !(inventory.isUnproven(member) || isOnlyOneOfItsKind(member))) {
             return Optional.empty();
         }
         var has = view.template(member);
@@ -249,7 +241,7 @@ public final class Corrections {
         var has = view.template(member);
         boolean proves = serving.contains(member)
                 && inventory.keptOnVolume(member)
-                && (isUnproven(member)
+                && (inventory.isUnproven(member)
                         || !has.differingFields(inventory.templateOnVolume(member, view.record()))
                                 .isEmpty());
         var steps = proves

@@ -7,10 +7,12 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter.Priority;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Proposal;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberChange;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.Containers;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
@@ -58,6 +60,11 @@ final class MemberPatches {
     Plan<ClusterStatus> store(MemberTemplate template, boolean proven) {
         var annotations = new TreeMap<String, Object>(Map.of(Annotations.TEMPLATE, template.json()));
         annotations.put(Annotations.UNPROVEN, proven ? null : "true");
+        // if the record is lost before the member serves, nothing else tells to which version a correction may go
+        Optional.ofNullable(
+                        Ownership.meta(view.map().getMetadata()).annotations().get(BootstrapRecord.CLUSTER_VERSION))
+                .filter(any -> !proven)
+                .ifPresent(version -> annotations.put(BootstrapRecord.CLUSTER_VERSION, version));
         return Plan.<ClusterStatus>withoutStatus()
                 .patch(
                         Objects.requireNonNull(view.inventory().claims().get(member)),

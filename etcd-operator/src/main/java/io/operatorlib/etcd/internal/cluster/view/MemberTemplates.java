@@ -82,7 +82,12 @@ final class MemberTemplates {
         var present = example.map(name -> inventory.template(name, record)).orElseGet(record::template);
         var templates =
                 members.stream().map(name -> inventory.template(name, record)).toList();
-        return gate.applied(RolloutTarget.of(seen, record, present, templates, observed, peerUrls), present);
+        boolean untried = members.stream()
+                .anyMatch(name -> inventory.isUnproven(name)
+                        || Optional.ofNullable(inventory.pods().get(name))
+                                .flatMap(PodView::trouble)
+                                .isPresent());
+        return gate.applied(RolloutTarget.of(seen, record, present, templates, observed, peerUrls, untried), present);
     }
 
     private String name(Membership.Member member) {

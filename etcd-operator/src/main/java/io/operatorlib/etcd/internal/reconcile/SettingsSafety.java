@@ -188,8 +188,7 @@ final class SettingsSafety {
     private List<String> listNotes() {
         var notes = new ArrayList<String>();
         if (omitsTls() && !allowsPlainText()) {
-            notes.add(
-                    "spec.tls is omitted, so the members keep their TLS: only spec.tls.clients: Disabled turns it off");
+            notes.add("clients need TLS, also without spec.tls: only spec.tls.clients: Disabled turns it off");
         }
         var tls = view.spec().tls();
         if (tls != null && tls.secrets() != null && !tls.validatesUpdates()) {

@@ -88,10 +88,7 @@ public final class RestoreReconciler {
         if (bound
                 && cluster.filter(any -> !any.uid().equals(asked.clusterUid())).isPresent()
                 && asked.cluster().equals(seen.spec().cluster())) {
-            return reportWait(
-                    "ClusterReplaced",
-                    "this restore was for an earlier EtcdCluster " + asked.cluster()
-                            + ": to restore the present one, create another EtcdRestore");
+            return reportEarlierCluster(asked.cluster(), reported);
         }
         if (!asked.isMadeFor(seen)) {
             return reportPending(obstacle, "the restore begins again, because the spec was changed")
@@ -259,6 +256,23 @@ public final class RestoreReconciler {
                 "Restoring",
                 "the new member " + restoration.seed() + " restores the data; the cluster has not been changed");
         return pod.map(seed -> RestoreWarnings.addOfFetch(plan, seed)).orElse(plan);
+    }
+
+    /** @param restored the source, if the data was replaced before that cluster was deleted */
+    private Plan<RestoreStatus> reportEarlierCluster(String cluster, Optional<String> restored) {
+        if (restored.isEmpty()) {
+            return reportWait(
+                    "ClusterReplaced",
+                    "this restore was for an earlier EtcdCluster " + cluster
+                            + ": to restore the present one, create another EtcdRestore");
+        }
+        return Plan.of(status(restored.get(), seen.status().map(RestoreStatus::undo)))
+                .condition(not(
+                        "ClusterReplaced",
+                        "this restore had replaced the data of an earlier EtcdCluster " + cluster
+                                + " when that was deleted. If the present one has taken its volumes back, it has the restored data, and an"
+                                + " EtcdRestore with spec.undo: " + seen.meta().name()
+                                + " brings back what was there before"));
     }
 
     private Plan<RestoreStatus> reportSuccess(String source, Optional<String> undo) {

@@ -178,6 +178,16 @@ final class RestoreReconcilerTest {
     }
 
     @Test
+    void aRestoreThatHadReplacedTheDataStillSaysSoBesideALaterCluster() {
+        requests.add(request(null));
+        clusters.set(0, cluster("another uid"));
+        status = new RestoreStatus("the snapshot a.db", null, null, null, null);
+
+        assertThat(ready()).startsWith("False ClusterReplaced").contains("had replaced the data", "spec.undo");
+        assertThat(plan().status()).extracting(RestoreStatus::restored).isEqualTo("the snapshot a.db");
+    }
+
+    @Test
     void aLaterClusterOfTheSameNameIsNotRestored() {
         requests.add(request(null));
         clusters.set(0, cluster("another uid"));

@@ -41,8 +41,8 @@ final class UndoCommand extends ReplaceDataCommand {
         }
         String name = Text.or(restore, Text.or(last.text("spec.undo"), last.name()));
         if (name.isEmpty()) {
-            throw new Failure(
-                    "no EtcdRestore has replaced the data of " + cluster.name() + ". If it was deleted, give its name");
+            throw new Failure("no EtcdRestore has replaced the data of " + cluster.name()
+                    + " since that was created. For an older or a deleted one, give its name");
         }
         // the old volumes outlive a deleted EtcdRestore, and the operator finds them by its name
         var known = done.stream().filter(any -> any.name().equals(name)).findFirst();

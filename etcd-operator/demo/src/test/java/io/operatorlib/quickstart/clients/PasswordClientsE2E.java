@@ -43,7 +43,7 @@ class PasswordClientsE2E {
     @Test
     void withSignedTokensTheyNeedNoRestart(@TempDir Path home) throws IOException {
         var user = new PluginUser(List.of(Programs.kubectl().resolveSibling("")), shared.kubeconfig(), "tokens", home);
-        admin.apply(PluginUser.securedCluster(shared.newestEtcd()).replace("tls: {clients: Required}", ""));
+        admin.apply(PluginUser.securedCluster(shared.newestEtcd()).replace("clients: Required", "clients: Disabled"));
         user.awaitHealth(admin, "db", 3);
         String revision =
                 Json.at(Json.parse(user.run("backup db -o json")), "revision").toString();

@@ -213,46 +213,6 @@ spec:
   policyName: etcd-ca-deletion
   validationActions: [Warn]
 ---
-# Keeps new clusters out of the namespace that install.yaml and namespace.yaml contain, because deleting that file would delete them.
-# Those files are recognized by their annotation, which a namespace from Helm or from a user does not have.
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
-  name: etcd-operator-namespace
-spec:
-  failurePolicy: Fail
-  matchConstraints:
-    matchPolicy: Equivalent
-    namespaceSelector:
-      matchLabels: {kubernetes.io/metadata.name: etcd-operator}
-    objectSelector: {}
-    resourceRules:
-      - apiGroups: [etcd.database.coreos.com]
-        apiVersions: [v1]
-        operations: [CREATE]
-        resources: [etcdclusters]
-        scope: "*"
-  matchConditions:
-    # the operator tests its conversion webhook with a dry run
-    - name: no-probe
-      expression: object.metadata.?generateName.orValue('') != 'conversion-probe-'
-  validations:
-    - expression: >-
-        !namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue()
-        || namespaceObject.metadata.?annotations[?'etcd.database.coreos.com/allow-clusters'].orValue('') == 'true'
-      message: >-
-        deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will
-        never do that, run: kubectl annotate namespace etcd-operator etcd.database.coreos.com/allow-clusters=true
-      reason: Forbidden
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: etcd-operator-namespace
-spec:
-  policyName: etcd-operator-namespace
-  validationActions: [Deny]
----
 # Refuses older CRDs. Under them, any write removes the newer fields from a resource, including spec.deletionProtection.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

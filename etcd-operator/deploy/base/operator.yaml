@@ -614,45 +614,6 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
-  name: etcd-operator-namespace
-spec:
-  failurePolicy: Fail
-  matchConstraints:
-    matchPolicy: Equivalent
-    namespaceSelector:
-      matchLabels:
-        kubernetes.io/metadata.name: etcd-operator
-    objectSelector: {}
-    resourceRules:
-    - apiGroups:
-      - etcd.database.coreos.com
-      apiVersions:
-      - v1
-      operations:
-      - CREATE
-      resources:
-      - etcdclusters
-      scope: "*"
-  matchConditions:
-  - name: no-probe
-    expression: "object.metadata.?generateName.orValue('') != 'conversion-probe-'"
-  validations:
-  - expression: "!namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'etcd.database.coreos.com/allow-clusters'].orValue('') == 'true'"
-    message: "deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace etcd-operator etcd.database.coreos.com/allow-clusters=true"
-    reason: Forbidden
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: etcd-operator-namespace
-spec:
-  policyName: etcd-operator-namespace
-  validationActions:
-  - Deny
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicy
-metadata:
   name: etcd-crd-revisions
 spec:
   failurePolicy: Fail
@@ -830,3 +791,62 @@ spec:
   policyName: etcd-pod-templates
   validationActions:
   - Warn
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: etcd-operator-namespace
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchLabels:
+        kubernetes.io/metadata.name: etcd-operator
+    objectSelector: {}
+    resourceRules:
+    - apiGroups:
+      - etcd.database.coreos.com
+      apiVersions:
+      - "*"
+      operations:
+      - CREATE
+      resources:
+      - etcdclusters
+      scope: Namespaced
+    - apiGroups:
+      - etcd.database.coreos.com
+      apiVersions:
+      - "*"
+      operations:
+      - CREATE
+      resources:
+      - etcdbackups
+      scope: Namespaced
+    - apiGroups:
+      - etcd.database.coreos.com
+      apiVersions:
+      - "*"
+      operations:
+      - CREATE
+      resources:
+      - etcdrestores
+      scope: Namespaced
+  matchConditions:
+  - name: not-by-the-operator
+    expression: "request.userInfo.username != 'system:serviceaccount:etcd-operator:etcd-operator'"
+  - name: no-conversion-probe
+    expression: "!object.metadata.?annotations[?'operatorlib.io/conversion-probe'].hasValue()"
+  validations:
+  - expression: "!namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'operatorlib.io/allow-resources'].orValue('') == 'true'"
+    message: "deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace etcd-operator operatorlib.io/allow-resources=true"
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: etcd-operator-namespace
+spec:
+  policyName: etcd-operator-namespace
+  validationActions:
+  - Deny

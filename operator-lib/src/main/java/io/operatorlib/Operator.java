@@ -235,7 +235,8 @@ public final class Operator {
      *
      * <ul>
      *   <li>{@code --image IMAGE}: required, unless the {@link Installation} has one
-     *   <li>{@code --namespace NAME}: an existing namespace to run in; by default a new one with the operator's name, which is deleted with the manifest
+     *   <li>{@code --namespace NAME}: an existing namespace to run in; by default a new one with the operator's name. That one is deleted with
+     *       the manifest, so an admission policy keeps users' resources out of it
      *   <li>{@code --watch NAME,NAME}: the only namespaces to watch; by default the {@link #namespaces}
      *   <li>{@code --replicas NUMBER}: by default two with {@link #leaderElection}, else one
      *   <li>{@code --env NAME=VALUE}: an environment variable; can be repeated

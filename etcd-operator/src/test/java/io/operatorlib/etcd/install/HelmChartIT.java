@@ -59,7 +59,10 @@ final class HelmChartIT {
     @ParameterizedTest
     @MethodSource("helms")
     void theChartHasTheSameObjectsAsTheInstallManifest(Path helm) throws Exception {
-        var manifest = objects(Files.readString(DEPLOY.resolve("install.yaml")));
+        // Helm does not delete the namespace, so a chart needs no policy that keeps clusters out of it
+        var manifest = objects(Files.readString(DEPLOY.resolve("install.yaml"))).stream()
+                .filter(object -> !object.toString().contains("etcd-operator-namespace"))
+                .toList();
         String all = run(helm, "template", CHART, "--namespace=etcd-operator", "--set=createNamespace=true")
                 .successful();
 

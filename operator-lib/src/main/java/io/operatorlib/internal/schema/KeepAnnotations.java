@@ -8,7 +8,9 @@ import java.util.stream.Stream;
 /** The annotations that keep Argo CD, Flux and Helm from deleting an object, such as a CRD, whose deletion takes the users' resources along. */
 public final class KeepAnnotations {
     private static final String ARGO = "argocd.argoproj.io/sync-options";
-    private static final String FLUX = "kustomize.toolkit.fluxcd.io/prune";
+
+    /** The one for Flux. */
+    public static final String FLUX = "kustomize.toolkit.fluxcd.io/prune";
 
     private KeepAnnotations() {}
 

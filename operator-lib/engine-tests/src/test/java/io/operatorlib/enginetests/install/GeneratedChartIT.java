@@ -53,7 +53,9 @@ class GeneratedChartIT {
     private void assertSame(Path helm, Operator operator, String ofHelm, String ofManifest) throws Exception {
         operator.run("chart", folder.toString());
         var expected = new ArrayList<>(objects(operator.installManifest(ofManifest.split(" "))));
-        expected.removeIf(object -> Json.text(object, "kind").equals("Namespace"));
+        // Helm does not delete the namespace, so a chart needs no policy that keeps resources out of it
+        expected.removeIf(object -> Json.text(object, "kind").equals("Namespace")
+                || Json.text(object, "metadata", "name").equals("web-namespace"));
         if (!ofManifest.contains("--skip-crds")) {
             expected.addAll(objects(operator.crdManifests().replace("namespace: default", "namespace: web")));
         }

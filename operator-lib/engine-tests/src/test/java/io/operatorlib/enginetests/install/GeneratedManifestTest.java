@@ -105,7 +105,9 @@ class GeneratedManifestTest {
                         "ServiceAccount web in web",
                         "ClusterRole web",
                         "ClusterRoleBinding web",
-                        "Deployment web in web");
+                        "Deployment web in web",
+                        "ValidatingAdmissionPolicy web-namespace",
+                        "ValidatingAdmissionPolicyBinding web-namespace");
         assertThat(manifest).contains("replicas: 1\n", "type: Recreate\n");
         assertThat(grants(manifest)).hasSameElementsAs(grants(PLAIN.rbacManifests()));
     }
@@ -117,7 +119,7 @@ class GeneratedManifestTest {
         assertThat(names(manifest))
                 .doesNotHaveDuplicates()
                 .contains("ClusterRoleBinding web.own", "PodDisruptionBudget web in own", "ConfigMap settings in own")
-                .noneMatch(name -> name.startsWith("Namespace"));
+                .noneMatch(name -> name.startsWith("Namespace") || name.startsWith("ValidatingAdmissionPolicy"));
         assertThat(grants(manifest))
                 .filteredOn(grant -> grant.matches("(create|delete) .*|list services.*"))
                 .containsExactlyInAnyOrder(

@@ -10,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.util.Yaml;
 import io.operatorlib.Controller;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
@@ -90,6 +91,14 @@ class SandboxOperatorTest {
         var database = Rollout.of(
                         seen, database(release).metadata(seen.childMeta("db").namespace(namespace)))
                 .replaceable();
+        // the library would refuse this replacement
+        var former = seen.owned(V1StatefulSet.class).stream()
+                .filter(set ->
+                        release == Release.RENAMED_CLAIM && !set.toString().contains("pgdata"))
+                .findFirst();
+        if (former.isPresent()) {
+            return Plan.of(new SandboxStatus(false)).delete(former.get(), DeletionPropagation.ORPHAN);
+        }
         var selector = Map.of("app", release == Release.OTHER_SELECTOR ? "database" : "db");
         return Plan.of(new SandboxStatus(database.complete()))
                 .apply(new V1Namespace().metadata(seen.childMeta("dev")))

@@ -11,6 +11,7 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1LabelSelector;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
@@ -18,6 +19,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Plan;
+import io.operatorlib.Resources;
 import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.json.Json;
@@ -130,6 +132,30 @@ interface RolloutCases {
             assertThat(Json.text(shop().get(SETS, "a"), "spec", "serviceName")).isEqualTo(service);
             assertThat(replicas(SETS)).isEqualTo(5);
         }
+    }
+
+    @Test
+    default void aStatefulSetIsNotReplacedByOneThatLacksAClaimTemplate() {
+        shop().start(Controller.of(APP).owns(V1StatefulSet.class).reconcile(seen -> {
+            var pods = Workshop.deployment(seen, new V1Container().image("i")).getSpec();
+            var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name(text(seen)), "1Gi", null);
+            var set = new V1StatefulSet()
+                    .metadata(seen.ownedMeta("a"))
+                    .spec(new V1StatefulSetSpec()
+                            .serviceName("a")
+                            .selector(pods.getSelector())
+                            .template(pods.getTemplate())
+                            .addVolumeClaimTemplatesItem(claim));
+            return Plan.of(Status.of("")).apply(Rollout.of(seen, set).replaceable());
+        }));
+        shop().declare("a", "data");
+
+        shop().declare("a", "renamed");
+
+        assertThat(shop().said("a", "Reconciled"))
+                .startsWith("False Invalid")
+                .contains("the claim template data", "--cascade=orphan");
+        assertThat(Json.deleting(shop().get(SETS, "a"))).isFalse();
     }
 
     @Test

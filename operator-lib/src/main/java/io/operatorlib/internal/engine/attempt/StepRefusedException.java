@@ -22,6 +22,9 @@ public final class StepRefusedException extends RuntimeException {
     /** The operator lacks a permission that its author has to declare, or room in a quota. */
     public static final String FORBIDDEN = "Forbidden";
 
+    /** The API server refuses the change, and a replacement would lose data. */
+    public static final String INVALID = "Invalid";
+
     /** A generated Secret, or one of its values, no longer exists. */
     public static final String SECRET_LOST = "SecretLost";
     /** The step would change or remove a generated value. */
@@ -97,6 +100,7 @@ public final class StepRefusedException extends RuntimeException {
             case NOT_OWNED -> Cause.ALREADY_EXISTS;
             case OTHER_NAMESPACE, UNSTABLE, SECRET_PROTECTED -> Cause.RECONCILER_FAILED;
             case REVERTED -> Cause.CONFLICT;
+            case INVALID -> Cause.IMMUTABLE;
             case FORBIDDEN -> Cause.FORBIDDEN;
             case INCOMPLETE -> Cause.UNDECODABLE;
             default -> Cause.OTHER;

@@ -147,6 +147,7 @@ public final class WorkloadApplier<S, T> {
             if (!step.replaceable() || live.isEmpty() || !needsReplacement(e, desired, live.get(), from.meta())) {
                 throw e;
             }
+            checkClaimTemplates(desired.json(), live.get());
             checkSuccessor(desired);
             if (step.autoscaled() && !isOwnZero(live.get())) {
                 objects.remember(attempt, memory, Long.toString(WorkloadProgress.replicas(live.get())), from);
@@ -230,6 +231,26 @@ public final class WorkloadApplier<S, T> {
                 // the apply was sent, so the resource owns the StatefulSet or may adopt it
                 && Owners.include(desired.json(), resource.uid())
                 && Json.equal(Json.at(live, "spec", "selector"), Json.at(desired.json(), "spec", "selector"));
+    }
+
+    /** Each claim is named after its template. So after a rename, every pod that restarts would get an empty volume. */
+    private static void checkClaimTemplates(JsonObject desired, JsonObject live) {
+        List<String> kept = listClaimTemplates(desired);
+        for (String name : listClaimTemplates(live)) {
+            if (!kept.contains(name)) {
+                throw new StepRefusedException(
+                        StepRefusedException.INVALID,
+                        "the StatefulSet is not replaced, because its pods would lose the data of the claim template "
+                                + name
+                                + ". If they are to run without it, delete the StatefulSet with --cascade=orphan");
+            }
+        }
+    }
+
+    private static List<String> listClaimTemplates(JsonObject set) {
+        return Json.objects(set, "spec", "volumeClaimTemplates").stream()
+                .map(template -> Json.text(template, "metadata", "name"))
+                .toList();
     }
 
     /** The API server looks at the name only after validation and admission. */

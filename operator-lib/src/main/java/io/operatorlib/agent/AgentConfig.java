@@ -134,7 +134,7 @@ public final class AgentConfig<T> {
             var found = client.send(request.within(DEADLINE));
             T next = CODEC.decode(type, Json.text(found, "data", ENTRY));
             if (revision.applyAsLong(next) > known()) {
-                LOG.info("new configuration map={} config=\"{}\"", map, next);
+                LOG.info("new configuration map={} revision={}", map, revision.applyAsLong(next));
                 latest = Optional.of(next);
                 changed.run();
             }

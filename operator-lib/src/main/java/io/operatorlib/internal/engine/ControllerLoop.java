@@ -12,6 +12,7 @@ import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.engine.attempt.SafeTrace;
 import io.operatorlib.internal.engine.caches.EngineCaches;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
 import io.operatorlib.internal.engine.monitor.Explanations;
 import io.operatorlib.internal.engine.monitor.HangReporter;
@@ -150,7 +151,7 @@ final class ControllerLoop<S, T> {
     /**
      * Instead of {@link #start}: the calling thread reconciles each resource once, when its external state is known.
      */
-    void once(Consumer<String> held, Runnable progress) throws InterruptedException {
+    void once(Consumer<String> held, Consumer<SeenSecrets> progress) throws InterruptedException {
         var keys = state.observer.selected().stream().map(StoredObject::key).toList();
         keys.forEach(state.poller::track);
         state.poller.start(context.threads, "poller-" + name).ifPresent(tasks::add);
@@ -159,7 +160,7 @@ final class ControllerLoop<S, T> {
                 scheduler.sleep(ASK);
             }
             reconcileOnce(key, held);
-            progress.run();
+            progress.accept(state.observer.secretsSeenBy(key));
         }
     }
 

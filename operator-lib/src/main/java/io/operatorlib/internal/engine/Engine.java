@@ -10,6 +10,7 @@ import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.cache.InformerHealth;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.caches.Caches;
+import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.engine.crds.CrdFollowers;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import io.operatorlib.internal.engine.crds.ResourceHolds;
@@ -157,9 +158,9 @@ public final class Engine implements RunningOperator {
      * Instead of {@link #start} and {@link #lead}: reconciles each resource once, in a thread that then ends. No CRD is registered.
      *
      * @param held receives each resource that is held back, with the reason
-     * @param progress runs after each resource
+     * @param progress runs after each resource, with the Secrets that it has seen
      */
-    public Scheduler.Task once(Consumer<String> held, Runnable progress) {
+    public Scheduler.Task once(Consumer<String> held, Consumer<SeenSecrets> progress) {
         context.fenced.lead(Leadership.uncontested());
         var task = context.threads.fork("operator", () -> {
             if (readCrds(held)) {

@@ -8,11 +8,16 @@ import io.operatorlib.internal.engine.EngineSettings;
 import io.operatorlib.internal.engine.crds.CrdRegistration;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Shows what an operator would do now. Its engine runs with a {@link DryRunKubeApi}, and with handlers that only
@@ -29,6 +34,8 @@ public final class DryRun {
     private static final Duration WITHOUT_PROGRESS = Duration.ofMinutes(1);
 
     private final DryRunKubeApi api;
+    private final Queue<String> newActions = new ConcurrentLinkedQueue<>();
+    private final Map<String, List<String>> changes = new LinkedHashMap<>();
     private final List<String> actions = new ArrayList<>();
     private final Set<String> held = new ConcurrentSkipListSet<>();
     private final Engine engine;
@@ -59,11 +66,18 @@ public final class DryRun {
     }
 
     private <S, T> Declarations<S, T> recording(Declarations<S, T> controller) {
-        return controller.redirectActions((action, seen, context) -> {
-            synchronized (actions) {
-                actions.add(seen.kind().kind() + " " + seen.resource().key() + ": " + action);
-            }
-        });
+        return controller.redirectActions((action, seen, context) ->
+                newActions.add(seen.kind().kind() + " " + seen.resource().key() + ": " + action));
+    }
+
+    /** Adds to the output what the last reconcile would do. A plan may copy a password into any object or action. */
+    private synchronized void collect(UnaryOperator<String> conceal) {
+        api.takeChanges()
+                .forEach((request, lines) ->
+                        changes.put(request, lines.stream().map(conceal).toList()));
+        while (!newActions.isEmpty()) {
+            actions.add(conceal.apply(newActions.remove()));
+        }
     }
 
     /**
@@ -73,7 +87,8 @@ public final class DryRun {
      * @return the changes as a diff; the last line says whether the time was too short
      */
     public String run(Duration atMost) throws InterruptedException {
-        boolean complete = engine.once(held::add, () -> {}).join(atMost);
+        boolean complete =
+                engine.once(held::add, secrets -> collect(secrets::conceal)).join(atMost);
         boolean unused = engine.stop(STOP);
         return text(complete);
     }
@@ -85,7 +100,10 @@ public final class DryRun {
      */
     public void print(Consumer<String> output) throws InterruptedException {
         var progressed = new AtomicBoolean();
-        var task = engine.once(held::add, () -> progressed.set(true));
+        var task = engine.once(held::add, secrets -> {
+            collect(secrets::conceal);
+            progressed.set(true);
+        });
         boolean complete;
         do {
             complete = task.join(WITHOUT_PROGRESS);
@@ -99,15 +117,16 @@ public final class DryRun {
         }
     }
 
-    private String text(boolean complete) {
+    private synchronized String text(boolean complete) {
+        if (complete) {
+            collect(UnaryOperator.identity()); // Events, which are sent later, and are concealed already
+        }
         var text = new StringBuilder();
-        api.would().forEach((request, lines) -> {
+        changes.forEach((request, lines) -> {
             text.append(request).append('\n');
             lines.forEach(line -> text.append("  ").append(line).append('\n'));
         });
-        synchronized (actions) {
-            actions.forEach(action -> text.append("ACT ").append(action).append('\n'));
-        }
+        actions.forEach(action -> text.append("ACT ").append(action).append('\n'));
         held.forEach(hold -> text.append("HOLD ").append(hold).append('\n'));
         if (text.isEmpty() && complete) {
             text.append("nothing would be done\n");

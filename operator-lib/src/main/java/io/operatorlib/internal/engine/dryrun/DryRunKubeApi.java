@@ -24,9 +24,11 @@ final class DryRunKubeApi implements KubeApi {
         this.api = api;
     }
 
-    /** What each request would change, in the order of the requests. */
-    synchronized Map<String, List<String>> would() {
-        return new LinkedHashMap<>(would);
+    /** What each request since the last call would change, in the order of the requests. */
+    synchronized Map<String, List<String>> takeChanges() {
+        var taken = new LinkedHashMap<>(would);
+        would.clear();
+        return taken;
     }
 
     @Override

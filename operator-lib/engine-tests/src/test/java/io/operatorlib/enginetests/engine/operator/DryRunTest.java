@@ -55,6 +55,10 @@ class DryRunTest {
                     }));
 
     private String dryRun(World world) {
+        return dryRun(world, operator);
+    }
+
+    private static String dryRun(World world, Operator operator) {
         var said = new ArrayList<String>();
         world.sim.program(
                 "dry-run",
@@ -86,6 +90,30 @@ class DryRunTest {
             assertThat(performed).isEmpty();
             assertThat(world.maps()).isEmpty();
             assertThat(String.valueOf(world.greeting("hello"))).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aPasswordIsConcealedInActionsAndInOtherObjects() {
+        var copying = Operator.named("greeter")
+                .controller(Controller.of(World.GREETING)
+                        .owns(V1ConfigMap.class)
+                        .owns(V1Secret.class)
+                        .handles(Ring.class, (act, seen, context) -> performed.add(act))
+                        .reconcile(seen -> Plan.of(new GreetingStatus(1))
+                                .apply(new V1Secret()
+                                        .metadata(seen.childMeta("login"))
+                                        .putStringDataItem("password", "correct-horse"))
+                                .apply(new V1ConfigMap()
+                                        .metadata(seen.childMeta("client"))
+                                        .putDataItem("url", "db://app:correct-horse@db"))
+                                .run(new Ring("correct-horse"))));
+        try (var world = new World()) {
+            world.greet("hello", "a");
+
+            assertThat(dryRun(world, copying))
+                    .contains("db://app:***@db", "Ring[bell=***]")
+                    .doesNotContain("correct-horse");
         }
     }
 

@@ -7,15 +7,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.operatorlib.Controller;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.GeneratedSecret;
+import io.operatorlib.Kind;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.Resources;
+import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
 import io.operatorlib.enginetests.plans.Workshop.Status;
 import io.operatorlib.internal.engine.write.Owners;
@@ -25,9 +33,12 @@ import io.operatorlib.internal.kube.DeleteOptions;
 import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What becomes of the claims and Secrets of a resource with a cleanup. The cluster needs a garbage collector. */
@@ -127,6 +138,81 @@ interface CascadeCases {
         start();
         endCleanup();
         shop().await("the children are collected", () -> findUsable().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Delete, true", "Retain, false"})
+    default void aStatefulSetOutlastsTheCleanupOnlyIfItWouldTakeItsClaimsAlong(String whenDeleted, boolean stays) {
+        shop().start(Controller.of(APP)
+                .owns(V1StatefulSet.class)
+                .cleanup(
+                        "example.com/backup",
+                        seen -> Plan.<Status>withoutStatus()
+                                .waitUntil("saved".equals(seen.spec().text()), "it is saved"))
+                .reconcile(seen -> {
+                    var pods = Workshop.deployment(seen, new V1Container().image("i"))
+                            .getSpec();
+                    var spec = new V1StatefulSetSpec()
+                            .serviceName("a")
+                            .selector(pods.getSelector())
+                            .template(pods.getTemplate())
+                            .persistentVolumeClaimRetentionPolicy(
+                                    new V1StatefulSetPersistentVolumeClaimRetentionPolicy().whenDeleted(whenDeleted));
+                    return Plan.of(Status.of(""))
+                            .apply(new V1StatefulSet()
+                                    .metadata(seen.ownedMeta("a"))
+                                    .spec(spec));
+                }));
+        declare("");
+
+        delete(DeletionPropagation.FOREGROUND);
+        assertThat(!shop().get(RolloutCases.SETS, "a").isEmpty()).isEqualTo(stays);
+
+        endCleanup();
+        shop().await("it is collected", () -> shop().get(RolloutCases.SETS, "a").isEmpty());
+    }
+
+    @Test
+    default void aNamespaceOutlastsTheCleanup() {
+        var tenant = Kind.of("plans.example.com", "v1", "Tenant", Spec.class, Status.class)
+                .clusterScoped();
+        var key = new ResourceKey("", "tenant");
+        shop().start(Operator.named("tenants")
+                .crd(Crd.hub(tenant))
+                .controller(Controller.of(tenant)
+                        .owns(V1Namespace.class)
+                        .cleanup(
+                                "example.com/backup",
+                                seen -> Plan.<Status>withoutStatus()
+                                        .waitUntil("saved".equals(seen.spec().text()), "it is saved"))
+                        .reconcile(seen ->
+                                Plan.of(Status.of("")).apply(new V1Namespace().metadata(seen.ownedMeta("tenant"))))));
+        var client = shop().client;
+        var tenants = KindRef.of(tenant);
+        var namespaces = new KindRef("", "v1", "Namespace", "namespaces", false);
+        Supplier<JsonObject> resource = () -> client.find(tenants, key).orElseGet(JsonObject::new);
+        BooleanSupplier isUsable = () -> client.find(namespaces, key)
+                .filter(each -> !Json.deleting(each))
+                .isPresent();
+        String manifest =
+                "{'apiVersion':'plans.example.com/v1','kind':'Tenant','metadata':{'name':'tenant'},'spec':{%s}}";
+        client.apply(tenants, key, Workshop.json(manifest.formatted("")), "user", false);
+        shop().await(
+                        "it is reconciled",
+                        () -> Json.text(Workshop.condition(resource.get(), "Reconciled"), "status")
+                                .equals("True"));
+
+        client.delete(tenants, key, DeleteOptions.DEFAULT.propagation(DeletionPropagation.FOREGROUND));
+        shop().await(
+                        "Kubernetes has done its part",
+                        () -> !isUsable.getAsBoolean()
+                                || Json.list(resource.get(), "metadata", "finalizers")
+                                                .size()
+                                        < 2);
+        assertThat(isUsable.getAsBoolean()).isTrue();
+
+        client.apply(tenants, key, Workshop.json(manifest.formatted("'text':'saved'")), "user", false);
+        shop().await("it is collected", () -> !isUsable.getAsBoolean());
     }
 
     @Test

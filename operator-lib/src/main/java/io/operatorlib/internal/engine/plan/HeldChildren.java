@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.cache.WatchSelector;
@@ -34,7 +35,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the claims and Secrets of a resource a {@link CleanupHold} for as long as the resource has the finalizer of a cleanup.
+ * Gives the claims and Secrets of a resource a {@link CleanupHold} for as long as the resource has the finalizer of a cleanup. A child whose deletion
+ * would take claims along gets one too: a Namespace, and a StatefulSet with {@code whenDeleted: Delete}.
  *
  * <p><b>Flow.</b> Each plan of a live resource ends with {@link #hold}. Before the finalizer goes, {@link #release} leaves each child as it would be without
  * the hold:
@@ -52,8 +54,12 @@ import org.jspecify.annotations.Nullable;
  * references.
  */
 final class HeldChildren {
-    private static final Set<KindRef> KINDS =
-            Set.of(BuiltInKinds.of(V1PersistentVolumeClaim.class), BuiltInKinds.of(V1Secret.class));
+    private static final KindRef SETS = BuiltInKinds.of(V1StatefulSet.class);
+    private static final Set<KindRef> KINDS = Set.of(
+            BuiltInKinds.of(V1PersistentVolumeClaim.class),
+            BuiltInKinds.of(V1Secret.class),
+            ChildRecords.NAMESPACES,
+            SETS);
 
     private final List<WatchSelector> selectors;
     private final ForegroundDeletions foreground;
@@ -108,7 +114,7 @@ final class HeldChildren {
                                     .filter(owner -> CleanupHold.readUid(owner).equals(owner))
                                     .count()
                             == 1) {
-                changed |= wanted.isPresent()
+                changed |= wanted.isPresent() && needsHold(child.getKey(), child.getValue())
                         ? write(
                                 run,
                                 child.getKey(),
@@ -120,6 +126,13 @@ final class HeldChildren {
             }
         }
         return changed;
+    }
+
+    private static boolean needsHold(ObjectRef target, StoredObject child) {
+        return !target.kind().equals(SETS)
+                || (child.hasContent()
+                        && Json.text(child.json(), "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted")
+                                .equals("Delete"));
     }
 
     /** Ends the hold that an earlier resource has left on a child, which this resource has taken back. */
@@ -259,7 +272,7 @@ final class HeldChildren {
                 : Cascade.UNKNOWN;
     }
 
-    /** The cached claims and Secrets that the resource owns, or that are held for it. */
+    /** The cached children of these kinds that the resource owns, or that are held for it. */
     private Map<ObjectRef, StoredObject> findChildren(PlanRun<?, ?> run) {
         Meta resource = run.from().meta();
         var children = new LinkedHashMap<ObjectRef, StoredObject>();

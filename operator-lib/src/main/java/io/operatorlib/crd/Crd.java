@@ -420,7 +420,7 @@ public final class Crd {
 
     /** This CRD for an operator that never reports a generation, so that a tool would wait for ever. */
     Crd withoutDefaultStatus() {
-        return isGenerated() ? with(settings.withDefaultStatus(false)) : this;
+        return with(settings.withDefaultStatus(false));
     }
 
     CrdSettings settings() {
@@ -458,6 +458,9 @@ public final class Crd {
     private JsonObject derived() {
         JsonObject manifest =
                 settings.given().map(given -> given.copyServing(this::serves)).orElseGet(this::generate);
+        if (!isGenerated() && hasDefaultStatus()) {
+            DefaultStatus.addToGiven(new CrdManifest(manifest));
+        }
         annotate(manifest);
         settings.conversion().ifPresent(webhook -> Json.object(manifest, "spec").add("conversion", webhook.tree()));
         return manifest;
@@ -483,6 +486,11 @@ public final class Crd {
         }
     }
 
+    /** The library writes no status of a kind whose status is {@code Void}. */
+    private boolean hasDefaultStatus() {
+        return settings.defaultStatus() && kind().status() != Void.class;
+    }
+
     private JsonObject generate() {
         var metadata = new JsonObject();
         metadata.addProperty("name", name());
@@ -497,7 +505,7 @@ public final class Crd {
     private JsonObject spec() {
         var versions = new JsonArray();
         JsonObject stored = hub.tree(true).deepCopy();
-        if (settings.defaultStatus() && kind().status() != Void.class) { // the library writes no status of such a kind
+        if (hasDefaultStatus()) {
             DefaultStatus.addTo(Json.object(stored, "schema", "openAPIV3Schema"));
         }
         versions.add(stored);

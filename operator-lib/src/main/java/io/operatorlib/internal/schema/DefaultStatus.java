@@ -3,16 +3,21 @@ package io.operatorlib.internal.schema;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status {@code observedGeneration: 0}, which the hub of a generated CRD gives to a resource until the operator reports one. Flux and
+ * The status {@code observedGeneration: 0}, which the hub of a CRD gives to a resource until the operator reports one. Flux and
  * Helm 4 take a resource without a status for ready, and wait for one with an older generation.
  *
  * <p>Reconcilers never see it, so a CRD that gets or loses it has not changed for its author, and needs no new revision.
  */
 public final class DefaultStatus {
     private static final JsonObject VALUE = Json.parse("{\"observedGeneration\":0}");
+
+    /** The keywords of a schema that neither refuse the value nor state another default. */
+    private static final Set<String> HARMLESS =
+            Set.of("type", "format", "description", "nullable", "properties", "x-kubernetes-preserve-unknown-fields");
 
     private DefaultStatus() {}
 
@@ -29,6 +34,22 @@ public final class DefaultStatus {
                 .anyMatch(field -> Json.object(field).has("default"));
         if (!hasRule && !hasDefault) {
             status.add("default", VALUE.deepCopy());
+        }
+    }
+
+    /** Adds it to the hub of an author's manifest, unless the API server would prune or refuse it, or the author has another default. */
+    public static void addToGiven(CrdManifest crd) {
+        JsonObject schema = crd.schema(crd.storage());
+        JsonObject status = Json.object(schema, "properties", "status");
+        JsonObject field = Json.object(status, "properties", "observedGeneration");
+        boolean isKept = field.isEmpty()
+                ? Json.flag(status, "x-kubernetes-preserve-unknown-fields")
+                : Json.text(field, "type").equals("integer");
+        if (isKept
+                && Json.at(crd.entry(crd.storage()), "subresources", "status") != null
+                && HARMLESS.containsAll(status.keySet())
+                && HARMLESS.containsAll(field.keySet())) {
+            addTo(schema);
         }
     }
 

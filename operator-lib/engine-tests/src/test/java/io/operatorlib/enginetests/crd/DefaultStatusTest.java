@@ -77,6 +77,37 @@ class DefaultStatusTest {
     }
 
     @Test
+    void aCrdFromAManifestGetsItIfItsStatusAllowsThat() {
+        assertThat(fromManifest("properties: {observedGeneration: {type: integer, format: int64}}"))
+                .contains("observedGeneration: 0");
+        assertThat(fromManifest("x-kubernetes-preserve-unknown-fields: true")).contains("observedGeneration: 0");
+        assertThat(List.of(
+                        "properties: {phase: {type: string}}",
+                        "properties: {observedGeneration: {type: integer, minimum: 1}}",
+                        "properties: {observedGeneration: {type: integer}}, default: {}",
+                        "properties: {observedGeneration: {type: integer}, phase: {type: string}}, required: [phase]"))
+                .noneMatch(status -> fromManifest(status).contains("observedGeneration: 0"));
+    }
+
+    private static String fromManifest(String status) {
+        return Crd.fromManifest("""
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: apps.example.com}
+                spec:
+                  group: example.com
+                  names: {kind: App, plural: apps}
+                  scope: Namespaced
+                  versions:
+                  - name: v1
+                    served: true
+                    storage: true
+                    subresources: {status: {}}
+                    schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object}, status: {type: object, %s}}}}
+                """.formatted(status), APP).yaml();
+    }
+
+    @Test
     void aKindWithoutAStatusLeavesItOut() {
         record Text(String text) {}
 

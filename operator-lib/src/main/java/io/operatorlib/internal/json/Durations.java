@@ -1,6 +1,7 @@
 package io.operatorlib.internal.json;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
@@ -16,8 +17,7 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Reads the Kubernetes format, {@code 0}, or ISO 8601. As in Go, the longest duration is about 292 years; a
-     * longer one is read as that.
+     * Reads the Kubernetes format, also with a minus sign, {@code 0}, or ISO 8601.
      *
      * @throws IllegalArgumentException if the text is no duration
      */
@@ -25,7 +25,8 @@ public final class Durations {
         if (text.equals("0")) {
             return Duration.ZERO;
         }
-        if (!WHOLE.matcher(text).matches()) {
+        boolean negative = text.startsWith("-");
+        if (!WHOLE.matcher(negative ? text.substring(1) : text).matches()) {
             try {
                 return Duration.parse(text);
             } catch (DateTimeParseException e) {
@@ -37,7 +38,12 @@ public final class Durations {
         while (parts.find()) {
             nanos = nanos.add(new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(unit(parts.group(2)))));
         }
-        return Duration.ofNanos(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
+        BigInteger[] seconds = nanos.toBigInteger().divideAndRemainder(BigInteger.valueOf(unit("s")));
+        if (seconds[0].bitLength() >= Long.SIZE) {
+            throw new IllegalArgumentException("too long for a duration: " + text);
+        }
+        var time = Duration.ofSeconds(seconds[0].longValue(), seconds[1].longValue());
+        return negative ? time.negated() : time;
     }
 
     /** Writes the Kubernetes format, with the largest units first. */

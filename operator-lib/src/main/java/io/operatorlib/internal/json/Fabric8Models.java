@@ -115,7 +115,7 @@ public final class Fabric8Models implements TypeAdapterFactory {
         /** fabric8's parser knows more units than Go, such as days, but neither fractions nor a sign. */
         private Duration parseDuration(String text) throws ReflectiveOperationException {
             try {
-                return text.startsWith("-") ? Durations.parse(text.substring(1)).negated() : Durations.parse(text);
+                return Durations.parse(text);
             } catch (IllegalArgumentException e) {
                 Object parsed = type.getMethod("parse", String.class).invoke(null, text);
                 return (Duration) type.getMethod("getDuration").invoke(parsed);
@@ -128,7 +128,7 @@ public final class Fabric8Models implements TypeAdapterFactory {
             if (value == null) {
                 out.nullValue();
             } else if (value instanceof Duration time) {
-                out.value((time.isNegative() ? "-" : "") + Durations.format(time.abs()));
+                out.value(Durations.format(time));
             } else {
                 gson.toJson(value, value.getClass(), out);
             }

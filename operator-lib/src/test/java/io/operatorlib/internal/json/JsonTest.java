@@ -106,7 +106,9 @@ class JsonTest {
         "0, PT0S, 0s",
         "90m, PT1H30M, 1h30m",
         "PT5M, PT5M, 5m",
-        "1us, PT0.000001S, 1us"
+        "1us, PT0.000001S, 1us",
+        "-1.5s, PT-1.5S, -1s500ms",
+        "9999999h, PT9999999H, 9999999h"
     })
     void durationsAreReadAndWrittenAsKubernetesDoes(String text, Duration time, String written) {
         assertThat(Durations.parse(text)).isEqualTo(time);
@@ -118,6 +120,7 @@ class JsonTest {
     void whatIsNoDurationIsRefused() {
         assertThatThrownBy(() -> Durations.parse("soon")).hasMessageContaining("soon");
         assertThatThrownBy(() -> Durations.parse("5")).hasMessageContaining("such as 30s");
+        assertThatThrownBy(() -> Durations.parse("9".repeat(30) + "h")).hasMessageContaining("too long");
     }
 
     @Test

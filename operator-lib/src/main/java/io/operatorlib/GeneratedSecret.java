@@ -109,7 +109,8 @@ public final class GeneratedSecret {
      * }</pre>
      *
      * <p>One patch writes the new values and records the string, so a crash causes no second rotation. Later steps see the new values.
-     * The first string that an existing Secret gets from a resource is only recorded, and an empty string never rotates. A Secret that a
+     * The first string that an existing Secret gets from a resource is only recorded, with a Warning Event, because it may come
+     * from a new release of your operator and not from a user. An empty string never rotates. A Secret that a
      * user has supplied stays as it is, and a request for it fails with {@code SecretProtected} as an {@linkplain Plan#independently independent part} would.
      *
      * @throws IllegalStateException if the Secret is immutable

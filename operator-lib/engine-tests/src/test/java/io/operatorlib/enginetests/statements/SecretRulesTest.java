@@ -85,6 +85,21 @@ class SecretRulesTest {
     }
 
     @Test
+    void aFirstRequestThatRotatesNothingSaysSoAndTheNextOneRotates() {
+        apps.start(seen ->
+                seen.spec().text().isEmpty() ? plan().generate(login(seen).retained()) : rotate(seen));
+        apps.declare("a", "");
+        String first = password();
+
+        apps.declare("a", "1");
+        assertThat(password()).isEqualTo(first);
+        assertThat(apps.eventReasons()).contains("SecretProtected");
+
+        apps.declare("a", "2");
+        assertThat(password()).isNotEqualTo(first);
+    }
+
+    @Test
     void aRotationWaitsForAnEarlierStep() {
         apps.start(seen -> plan().apply(Apps.server(seen, "broken"))
                 .generate(login(seen).rotatedPer(seen.spec().text())));

@@ -434,7 +434,7 @@ public final class SecretGenerator<S, T> {
                 attempt.warn(
                         StepRefusedException.SECRET_PROTECTED,
                         target
-                                + " keeps the values of an earlier resource, which its data may need. To rotate them, change the request once more");
+                                + " keeps its values, because this is the resource's first request, and its data may need them. To rotate them, change the request once more");
             }
             draw(goal);
             boolean onlyRecord = goal.equals(live);

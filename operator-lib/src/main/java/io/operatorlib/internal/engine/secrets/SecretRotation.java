@@ -66,11 +66,10 @@ public final class SecretRotation {
                                 + " the request, or annotate the Secret with " + ROTATED_FOR + "=" + record));
     }
 
-    /** Tells whether a resource finds the values that an earlier resource has got for another request. */
+    /** Tells whether a resource finds values that are not those of its request, and keeps them: they have no record, or that of an earlier resource. */
     static boolean isPassedOver(JsonObject live, GeneratedSecret secret, String uid) {
         String request = secret.rotationRequest().orElse("");
         return !request.isEmpty()
-                && !read(live).isEmpty()
                 && !read(live).startsWith(uid + "/")
                 && !read(live).endsWith(format(request, ""));
     }

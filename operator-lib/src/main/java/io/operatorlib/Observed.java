@@ -218,8 +218,8 @@ public final class Observed<S, T> {
 
     /**
      * The reasons why objects may be missing from this observation, such as a namespace that cannot be watched. The
-     * list is usually empty. While it has entries, the library prunes nothing. Check the list yourself before you
-     * report an object as absent, or {@linkplain Plan#delete delete} something because an object is absent.
+     * list is usually empty. While it has entries, the library prunes nothing. While a namespace is missing, it also
+     * {@linkplain Plan#delete deletes} no object that holds data. Check the list yourself before you report an object as absent.
      */
     public List<String> unknown() {
         return unknown;

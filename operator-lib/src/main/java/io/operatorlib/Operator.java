@@ -110,7 +110,7 @@ public final class Operator {
      *
      * <p>While the API server forbids watching one of them, for example because it was deleted with its Role, its resources wait, and the
      * operator keeps working in the others. If a resource may depend on an object of that namespace, the library postpones the steps of its
-     * plan that prune or remember, and the end of its cleanup. An operator that may watch none of its namespaces is not ready.
+     * plan that prune, remember, or delete an object with data, and the end of its cleanup. An operator that may watch none of its namespaces is not ready.
      */
     public Operator namespaces(List<String> names) {
         names.forEach(name -> Names.requireLabelOrEmpty("a namespace", name));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1RoleBinding;
 import io.kubernetes.client.openapi.models.V1RoleRef;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -19,6 +20,7 @@ import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
+import io.operatorlib.Resources;
 import io.operatorlib.Selection;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.enginetests.plans.Workshop.Spec;
@@ -197,6 +199,32 @@ interface PruneCases {
         shop().stop();
         shop().start(operator.options(ControllerOptions.of(APP).watchesWithinNamespace()));
         shop().awaitOutcome("True");
+    }
+
+    @Test
+    default void noClaimIsDeletedWhileAWatchedNamespaceIsSkipped() {
+        String other = shop().addNamespace();
+        var controller = owner().owns(V1PersistentVolumeClaim.class)
+                .watches(V1Secret.class, secret -> Set.of(shop().key("a")))
+                .reconcile(seen -> {
+                    var plan = Plan.of(Status.of(""));
+                    return seen.watched(V1Secret.class).isEmpty()
+                            ? seen.owned(V1PersistentVolumeClaim.class, "a-data")
+                                    .map(plan::delete)
+                                    .orElse(plan)
+                            : plan.apply(Resources.persistentVolumeClaim(seen.childMeta("data"), "1Gi", null));
+                });
+        shop().client.create(ChildCases.SECRETS, other, Workshop.json("{'metadata':{'name':'route'}}"), "user");
+        shop().start(controller);
+        shop().declare("a", "");
+        shop().stop();
+        shop().forbid("namespaces/" + other);
+
+        shop().start(controller);
+
+        shop().awaitOutcome("False ObservationIncomplete");
+        assertThat(shop().get(CascadeCases.CLAIMS, "a-data"))
+                .matches(claim -> !claim.isEmpty() && !Json.deleting(claim));
     }
 
     @Test

@@ -145,6 +145,17 @@ record StepRule<S, T>(PlanRun<S, T> run, Step step) {
         if (ChildRecords.JOBS.equals(kind)) {
             return poll(new PlainJob<>(run, step, locate(object.orElseThrow())).write(name), Hold.CHANGES);
         }
+        if (step instanceof Step.Delete
+                && !run.from().gaps().namespaces().isEmpty()
+                && run.objects()
+                        .targets()
+                        .kindOf(step)
+                        .filter(Pruner::losesData)
+                        .isPresent()) {
+            // the plan may take an object of such a namespace for absent
+            StepRefusedException.checkObserved(
+                    "the object stays", run.from().gaps().namespaces());
+        }
         run.write(name, step);
         if (step instanceof Step.Generate) {
             run.records().track(run.attempt(), locate(object.orElseThrow()), run.from());

@@ -6,7 +6,7 @@ package io.operatorlib.crd;
  * into the CRDs that it converts, and {@link Crd#migratingStorage} records its progress.
  */
 public enum CrdPolicy {
-    /** Applies the CRDs, unless a change is breaking. Without the permission to write them, this acts like CHECK. */
+    /** Applies the CRDs, unless a change is breaking. Without the permission to write them, the operator does not become ready. */
     APPLY,
     /** Writes nothing, and logs the differences. */
     CHECK,

@@ -38,7 +38,8 @@ class UninstallIT {
         Files.writeString(folder.resolve("install.yaml"), PLAIN.installManifest());
         Files.writeString(folder.resolve("site.yaml"), SITE.formatted(""));
         Files.writeString(
-                folder.resolve("probe.yaml"), SITE.formatted(", annotations: {operatorlib.io/conversion-probe: asked}"));
+                folder.resolve("probe.yaml"),
+                SITE.formatted(", annotations: {operatorlib.io/conversion-probe: asked}"));
         try (var server = new KubeApiServerProcess(Programs.kubernetes())) {
             Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
             kubectl("apply --server-side -f crds.yaml -f install.yaml").successful();

@@ -10,12 +10,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ControllerOptions;
+import io.operatorlib.GeneratedSecret;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.Pods;
@@ -25,6 +28,7 @@ import io.operatorlib.Rollout;
 import io.operatorlib.enginetests.statements.Apps.Call;
 import io.operatorlib.enginetests.statements.Apps.Spec;
 import io.operatorlib.enginetests.statements.Apps.Status;
+import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The obvious code takes a state that is unknown for an empty one. Each poll takes two seconds. */
 class MissingAnswersTest {
     private record Shards(List<String> names) {}
+
+    private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
+    private static final String LOGIN = "/api/v1/namespaces/default/secrets/a-login";
 
     private final Apps apps = new Apps();
     private List<String> shards = List.of("east");
@@ -189,12 +196,34 @@ class MissingAnswersTest {
     }
 
     @Test
+    void aRestartChangesNoFixedValueOfAGeneratedSecret() {
+        apps.start(polling().reconcile(seen -> {
+            var secret = new V1Secret()
+                    .metadata(seen.childMeta("login"))
+                    .putStringDataItem("shards", readShards(seen).toString());
+            return plan().generate(GeneratedSecret.of(secret).password("password"));
+        }));
+        apps.declare("a", "");
+        String version = Json.resourceVersion(apps.cluster.get(LOGIN).orElseThrow());
+
+        apps.sim.crash();
+        apps.settle();
+
+        assertThat(apps.readSecret("a-login", "shards")).isEqualTo("[east]");
+        assertThat(Json.resourceVersion(apps.cluster.get(LOGIN).orElseThrow())).isEqualTo(version);
+    }
+
+    private void bind(String claim) {
+        apps.cluster.patch(
+                CLAIMS + "/" + claim + "/status",
+                "{\"status\":{\"phase\":\"Bound\"}}");
+    }
+
+    @Test
     void anOutageTakesNoClaimFromAWorkloadUntilTheUserDeletesThat() {
         apps.start(polling().reconcile(MissingAnswersTest::planServer));
         apps.declare("a", "1");
-        apps.cluster.patch(
-                "/api/v1/namespaces/default/persistentvolumeclaims/a-east/status",
-                "{\"status\":{\"phase\":\"Bound\"}}");
+        bind("a-east");
 
         down = true;
         apps.settle();
@@ -216,6 +245,78 @@ class MissingAnswersTest {
         apps.settle();
 
         assertThat(getServer().getSpec().getTemplate().getSpec().getVolumes()).isNullOrEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOutageKeepsAClaimWithoutAnOwnerInAWorkloadIfThePlanHasAppliedIt(boolean isApplied) {
+        var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name("a-east"), "1Gi", null);
+        apps.start(polling().reconcile(seen -> {
+            var pods = Apps.pods("server", "Always");
+            readShards(seen).forEach(shard -> pods.getSpec().addVolumesItem(Pods.claimVolume(shard, "a-" + shard)));
+            return (isApplied && !readShards(seen).isEmpty() ? plan().apply(claim) : plan())
+                    .apply(Resources.deployment(seen.childMeta("server"), Map.of("app", "a"), 1, pods));
+        }));
+        if (!isApplied) {
+            // a user's claim, which an edit must be able to take back
+            apps.cluster.create(CLAIMS, Codec.SHARED.encodeObject(claim).toString());
+        }
+        apps.declare("a", "");
+        bind("a-east");
+
+        down = true;
+        apps.settle();
+
+        assertThat(getServer().getSpec().getTemplate().getSpec().getVolumes()).hasSize(isApplied ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOutageKeepsAClaimTemplateOfAStatefulSetIfAClaimHasAVolume(boolean isBound) {
+        apps.start(polling().owns(V1StatefulSet.class).reconcile(seen -> {
+            var set = Resources.statefulSet(seen.childMeta("db"), Map.of("app", "a"), 2, Apps.pods("db", "Always"));
+            readShards(seen)
+                    .forEach(shard -> set.getSpec()
+                            .addVolumeClaimTemplatesItem(
+                                    Resources.persistentVolumeClaim(new V1ObjectMeta().name(shard), "1Gi", null)));
+            return plan().apply(Rollout.of(seen, set).replaceable());
+        }));
+        apps.declare("a", "");
+        if (isBound) {
+            bind("east-a-db-1");
+        }
+
+        down = true;
+        apps.settle();
+
+        var set = apps.cluster.get(V1StatefulSet.class, "a-db").orElseThrow();
+        assertThat(set.getSpec().getVolumeClaimTemplates()).hasSize(isBound ? 1 : 0);
+        if (isBound) {
+            assertThat(apps.reconciled("a"))
+                    .contains("the pods keep the claim east-a-db-1", "delete the StatefulSet with --cascade=orphan");
+        }
+    }
+
+    @Test
+    void noActionIsBuiltFromAStateThatIsAboutToArrive() {
+        apps.start(polling().reconcile(seen -> plan().run(new Call("keep only " + readShards(seen)))));
+        apps.declare("a", "1");
+        apps.declare("a", "2");
+
+        apps.sim.crash();
+        apps.settle();
+
+        assertThat(apps.calls).containsOnly("keep only [east]");
+    }
+
+    @Test
+    void anActionThatIsToBringTheAnswerRunsWhenThePollHasFailed() {
+        down = true;
+        apps.start(polling().reconcile(seen -> readShards(seen).isEmpty() ? plan().run(new Call("start")) : plan()));
+
+        apps.declare("a", "");
+
+        assertThat(apps.calls).contains("start");
     }
 
     @Test

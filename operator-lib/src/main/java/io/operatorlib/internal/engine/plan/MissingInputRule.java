@@ -4,11 +4,15 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.access.AccessCheck;
+import io.operatorlib.internal.access.RequiredPermission;
+import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.engine.attempt.MissingInput;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.objects.JobRecord;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.write.DesiredObject;
+import io.operatorlib.internal.formats.ChildRecord;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
@@ -23,7 +27,7 @@ import java.util.Optional;
  * Holds back the steps of a plan that was made with a {@link MissingInput}. {@link PruneRule} does the same for pruning.
  *
  * <ol>
- *   <li>While the answer is about to arrive, nothing is written. Otherwise each restart, edit and action would rewrite the children twice.
+ *   <li>While the answer is about to arrive, nothing is written, and no action runs. Otherwise each restart, edit and action would change everything twice.
  *   <li>After a failure, most writes go on, because the user's next edit may be what cures the failure. But work that runs once does not run again. A cleanup
  *       starts no Job or action and deletes nothing, because it may have left out the last backup.
  *   <li>No object with data is deleted, and no workload loses a claim of the resource.
@@ -31,6 +35,9 @@ import java.util.Optional;
  */
 record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
     private static final KindRef CLAIMS = BuiltInKinds.of(V1PersistentVolumeClaim.class);
+
+    /** Each claim takes a request. If any pod of a StatefulSet has got a volume, one of its first pods has. */
+    private static final int MOST_ORDINALS = 10;
 
     /**
      * Returns why a step is left out, if it is.
@@ -63,7 +70,6 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         return !input.holdsAllWrites() && group.applies().stream().noneMatch(apply -> isWorkload(apply.object()));
     }
 
-    /** An action without a record is not counted: it must bear a repetition anyway, and the author may mean it to bring the answer. */
     private boolean writes(Step step) {
         if (step instanceof Step.Remember value) {
             return !run.isStored(value);
@@ -71,9 +77,12 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         if (findJob(step).isPresent() || isRecordedAction(step)) {
             return !isDone(step);
         }
+        if (step instanceof Step.Generate generate) {
+            return !run.runner().secrets().isUpToDate(run.attempt(), generate.secret(), run.from());
+        }
         return step instanceof Step.OnObserved
                 || step instanceof Step.Create
-                || step instanceof Step.WriteExternal
+                || step instanceof Step.Action
                 || listApplied(step).stream().anyMatch(this::differs);
     }
 
@@ -174,24 +183,69 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         }
         List<String> kept = listClaims(desired.json());
         for (String claim : listClaims(live)) {
-            if (!kept.contains(claim)
-                    && mayHoldOwnData(new ResourceKey(workload.key().namespace(), claim))) {
-                throw new StepRefusedException(
-                        StepRefusedException.WAITING,
-                        "the pods keep the claim " + claim + input.until()
-                                + ". If they are to run without it now, delete the "
-                                + workload.kind().kind());
+            if (!kept.contains(claim) && mayHoldOwnData(locateClaim(workload, claim))) {
+                throw refuseWithout(claim, workload);
+            }
+        }
+        List<String> templates = listTemplates(desired.json());
+        long first = Json.number(0, live, "spec", "ordinals", "start");
+        long pods = Math.min(MOST_ORDINALS, Math.max(1, WorkloadProgress.replicas(live)));
+        for (String template : listTemplates(live)) {
+            for (long pod = first; pod < first + pods && !templates.contains(template); pod++) {
+                ObjectRef claim = locateClaim(workload, template + "-" + workload.key().name() + "-" + pod);
+                if (!mayRead(claim) || findLive(claim).filter(MissingInputRule::hasVolume).isPresent()) {
+                    throw refuseWithout(claim.key().name(), workload);
+                }
             }
         }
     }
 
+    private static ObjectRef locateClaim(ObjectRef workload, String name) {
+        return new ObjectRef(CLAIMS, new ResourceKey(workload.key().namespace(), name));
+    }
+
+    private StepRefusedException refuseWithout(String claim, ObjectRef workload) {
+        String kind = workload.kind().kind();
+        // with the policy whenDeleted: Delete, any other deletion of a StatefulSet would delete its claims
+        return new StepRefusedException(
+                StepRefusedException.WAITING,
+                "the pods keep the claim " + claim + input.until() + ". If they are to run without it now, delete the "
+                        + kind + (kind.equals("StatefulSet") ? " with --cascade=orphan" : ""));
+    }
+
+    /** Tells whether a claim has a volume, and the resource owns it or has applied it without an owner, so that it outlives the resource. */
+    private boolean mayHoldOwnData(ObjectRef claim) {
+        Optional<StoredObject> owned = run.objects().caches().holding(CLAIMS).stream()
+                .flatMap(cache -> cache.get(claim.key()).stream())
+                .filter(stored -> stored.owners().contains(run.from().meta().uid()))
+                .findFirst();
+        if (owned.isPresent()) {
+            return !owned.get().hasContent() || hasVolume(owned.get().json());
+        }
+        KindRef kind = KindRef.of(run.from().seen().kind());
+        return mayRead(claim)
+                && findLive(claim).filter(MissingInputRule::hasVolume).stream()
+                        .flatMap(json -> ChildRecord.of(json).stream())
+                        .anyMatch(record -> record.isOf(kind) && record.resource().equals(run.from().key()));
+    }
+
     /** A claim that is still pending has no data, and may be the very reason why the pods do not answer. */
-    private boolean mayHoldOwnData(ResourceKey claim) {
-        return run.objects().caches().holding(CLAIMS).stream()
-                .flatMap(cache -> cache.get(claim).stream())
-                .anyMatch(stored -> stored.owners().contains(run.from().meta().uid())
-                        && !(stored.hasContent()
-                                && Json.text(stored.json(), "status", "phase").equals("Pending")));
+    private static boolean hasVolume(JsonObject claim) {
+        return !Json.text(claim, "status", "phase").equals("Pending");
+    }
+
+    /** Asks first, because a refused request fails users' tests of their roles. */
+    private boolean mayRead(ObjectRef claim) {
+        String namespace = claim.key().namespace();
+        var permission = new RequiredPermission(
+                "", CLAIMS.plural(), claim.key().name(), "get", namespace, RequiredPermission.Need.IF_PLANNED);
+        return AccessCheck.isGranted(run.objects().writer().client(), permission, namespace);
+    }
+
+    private static List<String> listTemplates(JsonObject workload) {
+        return Json.objects(workload, "spec", "volumeClaimTemplates").stream()
+                .map(template -> Json.text(template, "metadata", "name"))
+                .toList();
     }
 
     private static List<String> listClaims(JsonObject workload) {

@@ -103,6 +103,15 @@ public final class SecretGenerator<S, T> {
                         .isPresent();
     }
 
+    /** Tells whether a Secret has all random values of a step, and exactly the labels, annotations and fixed values of its template. */
+    public boolean isUpToDate(ReconcileAttempt attempt, GeneratedSecret secret, Snapshot<?, ?> from) {
+        DesiredObject desired = objects.desired(secret.template(), from);
+        return find(attempt, desired.target())
+                .filter(live -> Json.object(live, "data").keySet().containsAll(secret.keys())
+                        && SecretDocument.update(live, desired.json()).equals(live))
+                .isPresent();
+    }
+
     /** Checks the volumes of a workload that precedes its {@code generate} step, or was not in the plan of that step. */
     public void checkVolumes(ReconcileAttempt attempt, Step step, List<Step> plan, Snapshot<S, T> from) {
         var workload = EarlierVolumes.Workload.of(step, from.meta()).orElse(null);

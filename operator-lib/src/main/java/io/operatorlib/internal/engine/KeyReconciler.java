@@ -452,7 +452,7 @@ final class KeyReconciler<S, T> {
         ReconcileResult executed = ended.result();
         Instant now = scheduler.now();
         // a plan that waits is reported like one that has failed, but the awaited change takes the place of a retry
-        Optional<Failure> poll = answers.findFailed(from.seen());
+        Optional<Failure> poll = answers.findFailed(from.seen()).map(failed -> failed.append(describeStop(ended)));
         // the state of the poll is reported in place of a pruning that waits for it, so a restart changes no verdict
         boolean pollTells = ended.awaitsAnswer()
                 && (poll.isPresent() || answers.findPending(from.seen()).isPresent());
@@ -483,6 +483,15 @@ final class KeyReconciler<S, T> {
             context.events.record(from.seen().kind(), from.meta(), events, attempt.secrets(), now);
         }
         return written.result();
+    }
+
+    /** The end of a failed poll's message. Without it, nothing would tell a user why the edit that repairs the polled pods is not carried out. */
+    private static String describeStop(PlanExecutor.Executed ended) {
+        return ended.waiting()
+                .filter(any -> ended.awaitsAnswer())
+                .map(stop -> ". Until the poll has an answer, the plan stops at: " + stop.step()
+                        + ". If only the rest of the plan can bring that answer, make its changes by hand")
+                .orElse("");
     }
 
     private ReconcileResult readFailed(ReconcileAttempt attempt, RuntimeException why) {

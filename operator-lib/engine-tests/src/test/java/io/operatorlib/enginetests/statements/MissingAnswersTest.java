@@ -81,6 +81,11 @@ class MissingAnswersTest {
         return readShards(seen).isEmpty() ? plan() : plan().run(new Call("drop"));
     }
 
+    private static String describeStop(String step) {
+        return "False PollFailed: Poll Shards: connection refused. Until the poll has an answer, the plan stops at: "
+                + step + ". If only the rest of the plan can bring that answer, make its changes by hand";
+    }
+
     private String findUidOfClaim() {
         return apps.cluster
                 .get(V1PersistentVolumeClaim.class, "a-east")
@@ -98,7 +103,7 @@ class MissingAnswersTest {
         down = true;
         apps.settle();
         assertThat(findUidOfClaim()).isEqualTo(uid);
-        assertThat(apps.reconciled("a")).isEqualTo("False PollFailed: Poll Shards: connection refused");
+        assertThat(apps.reconciled("a")).isEqualTo(describeStop("Prune PersistentVolumeClaim"));
 
         down = false;
         shards = List.of("west");
@@ -214,9 +219,7 @@ class MissingAnswersTest {
     }
 
     private void bind(String claim) {
-        apps.cluster.patch(
-                CLAIMS + "/" + claim + "/status",
-                "{\"status\":{\"phase\":\"Bound\"}}");
+        apps.cluster.patch(CLAIMS + "/" + claim + "/status", "{\"status\":{\"phase\":\"Bound\"}}");
     }
 
     @Test
@@ -368,6 +371,47 @@ class MissingAnswersTest {
         assertThat(apps.countJobs() + apps.calls.size()).isEqualTo(work.equals("rotation") ? 0 : 1);
         assertThat(apps.readSecret("a-login", "password")).isEqualTo(password);
         assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void anOutageRepeatsNoJobThatThePlanDeletesByItselfAndStillAppliesLaterObjects() {
+        apps.start(polling().reconcile(seen -> {
+            var plan = readShards(seen).isEmpty()
+                    ? seen.owned(V1Job.class, "a-import").map(plan()::delete).orElse(plan())
+                    : plan().apply(Apps.plainJob(seen.childMeta("import"), "import"));
+            return plan.apply(map(seen, seen.spec().text()));
+        }));
+        apps.declare("a", "one");
+
+        down = true;
+        apps.settle();
+        apps.declare("a", "two");
+        assertThat(apps.has(V1ConfigMap.class, "a-two")).isTrue();
+
+        down = false;
+        apps.settle();
+        assertThat(apps.countJobs()).isOne();
+
+        shards = List.of();
+        apps.settle();
+        assertThat(apps.has(V1Job.class, "a-import")).isFalse();
+    }
+
+    @Test
+    void aFailedPollNamesTheStepThatWaitsForIt() {
+        apps.start(polling()
+                .reconcile(seen -> plan().applyAndWait(
+                                Apps.job(seen, "migrate:" + seen.spec().text()))
+                        .apply(Apps.server(seen, seen.spec().text()))
+                        .condition(Condition.ready(!readShards(seen).isEmpty(), "Polled", ""))));
+        apps.declare("a", "1");
+        down = true;
+        apps.settle();
+        assertThat(apps.reconciled("a")).isEqualTo("False PollFailed: Poll Shards: connection refused");
+
+        apps.declare("a", "2");
+
+        assertThat(apps.reconciled("a")).isEqualTo(describeStop("Apply Job a-job"));
     }
 
     @Test

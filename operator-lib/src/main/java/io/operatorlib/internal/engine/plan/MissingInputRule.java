@@ -65,6 +65,16 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         return Optional.empty();
     }
 
+    /** Returns why the deletion of a Job is left out, if it is. That deletion would forget the Job's success, so the answer would start the Job again. */
+    Optional<String> findSparedJob(Step step) {
+        if (!(step instanceof Step.Delete delete)) {
+            return Optional.empty();
+        }
+        return PlainJob.findForgottenBy(run, delete)
+                .filter(job -> isRemembered(run.objects().keyOf(JobRun.SUCCESS, job.key(), run.from())))
+                .map(any -> "the Job stays" + input.until());
+    }
+
     /** Tells whether applies may be sent at once, because none of them can have an obstacle. */
     boolean admits(Step.Together group) {
         return !input.holdsAllWrites() && group.applies().stream().noneMatch(apply -> isWorkload(apply.object()));
@@ -192,8 +202,10 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         long pods = Math.min(MOST_ORDINALS, Math.max(1, WorkloadProgress.replicas(live)));
         for (String template : listTemplates(live)) {
             for (long pod = first; pod < first + pods && !templates.contains(template); pod++) {
-                ObjectRef claim = locateClaim(workload, template + "-" + workload.key().name() + "-" + pod);
-                if (!mayRead(claim) || findLive(claim).filter(MissingInputRule::hasVolume).isPresent()) {
+                ObjectRef claim =
+                        locateClaim(workload, template + "-" + workload.key().name() + "-" + pod);
+                if (!mayRead(claim)
+                        || findLive(claim).filter(MissingInputRule::hasVolume).isPresent()) {
                     throw refuseWithout(claim.key().name(), workload);
                 }
             }
@@ -226,7 +238,8 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         return mayRead(claim)
                 && findLive(claim).filter(MissingInputRule::hasVolume).stream()
                         .flatMap(json -> ChildRecord.of(json).stream())
-                        .anyMatch(record -> record.isOf(kind) && record.resource().equals(run.from().key()));
+                        .anyMatch(record -> record.isOf(kind)
+                                && record.resource().equals(run.from().key()));
     }
 
     /** A claim that is still pending has no data, and may be the very reason why the pods do not answer. */

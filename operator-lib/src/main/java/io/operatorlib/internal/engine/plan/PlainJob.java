@@ -31,7 +31,12 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
 
     /** Forgets the success of a plain Job that a plan deletes, because a later apply is then meant to run it again. */
     static void forgetDeleted(PlanRun<?, ?> run, Step.Delete step) {
-        run.objects()
+        findForgottenBy(run, step).ifPresent(job -> run.records().forget(run.attempt(), job, run.from()));
+    }
+
+    /** The plain Job whose record goes with a deletion. */
+    static Optional<ObjectRef> findForgottenBy(PlanRun<?, ?> run, Step.Delete step) {
+        return run.objects()
                 .targets()
                 .target(step.target())
                 .filter(job -> job.kind().equals(ChildRecords.JOBS)
@@ -40,8 +45,7 @@ record PlainJob<S, T>(PlanRun<S, T> run, Step step, ObjectRef target) {
                 .filter(job -> run.objects()
                         .live(run.attempt(), job)
                         .filter(live -> Json.at(live, "metadata", "annotations", Revision.ANNOTATION) == null)
-                        .isPresent())
-                .ifPresent(job -> run.records().forget(run.attempt(), job, run.from()));
+                        .isPresent());
     }
 
     /** A plain Job of the plan that has succeeded and is gone, and for which the reconciler has looked in vain. It may take the Job for unfinished. */

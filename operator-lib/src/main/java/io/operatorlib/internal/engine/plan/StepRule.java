@@ -72,6 +72,13 @@ record StepRule<S, T>(PlanRun<S, T> run, Step step) {
             run.log().noteAwaitedAnswer();
             return new Result(StepState.SKIPPED, obstacle.get(), Hold.ALL);
         }
+        Optional<String> spared = run.missingInputRule().flatMap(rule -> rule.findSparedJob(step));
+        if (spared.isPresent()) {
+            run.log().noteAwaitedAnswer();
+            run.log().addStop(new StepLog.Open(name, StepState.SKIPPED, spared.get()));
+            // a plan may delete a finished Job before it applies the pods that are to answer
+            return new Result(StepState.SKIPPED, spared.get(), Hold.CHANGES);
+        }
         if (step instanceof Step.RollOut rollout) {
             return rollOut(rollout);
         }

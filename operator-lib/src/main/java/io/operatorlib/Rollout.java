@@ -137,7 +137,7 @@ public final class Rollout {
      * Replaces a StatefulSet if an immutable field has to change, such as {@code volumeClaimTemplates}. Its pods and claims
      * stay as they are, and the new StatefulSet adopts the pods. Nothing is deleted if the selector would change, or if the API
      * server refuses a dry run of the new StatefulSet, because the pods could then be left without a StatefulSet. Nor is it if a claim
-     * template would be dropped or renamed, because the pods would lose its data. If you mean that, let the plan
+     * template would be dropped or renamed after a pod has got its volume, because the pods would lose that data. If you mean that, let the plan
      * {@linkplain Plan#delete delete} the StatefulSet with {@link DeletionPropagation#ORPHAN}.
      *
      * <p>During the replacement, {@code Reconciled} has the reason {@code Replacing}. Afterwards the condition

@@ -30,7 +30,7 @@ import org.slf4j.Logger;
  */
 public final class PodAccess {
     public static final KindRef PODS = BuiltInKinds.of(V1Pod.class);
-    static final KindRef CLAIMS = BuiltInKinds.of(V1PersistentVolumeClaim.class);
+    public static final KindRef CLAIMS = BuiltInKinds.of(V1PersistentVolumeClaim.class);
 
     /** Roles seldom change. */
     private static final Duration ASK_AGAIN = Duration.ofMinutes(5);

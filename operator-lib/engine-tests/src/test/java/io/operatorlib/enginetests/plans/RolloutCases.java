@@ -149,6 +149,10 @@ interface RolloutCases {
             return Plan.of(Status.of("")).apply(Rollout.of(seen, set).replaceable());
         }));
         shop().declare("a", "data");
+        shop().create(
+                        CascadeCases.CLAIMS,
+                        "{'metadata':{'name':'data-a-0'},'spec':{'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1Gi'}}}}");
+        shop().patchStatus(CascadeCases.CLAIMS, "data-a-0", "{'phase':'Bound'}");
 
         shop().declare("a", "renamed");
 

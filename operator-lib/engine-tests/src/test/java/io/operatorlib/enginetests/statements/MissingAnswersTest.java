@@ -296,7 +296,7 @@ class MissingAnswersTest {
         assertThat(set.getSpec().getVolumeClaimTemplates()).hasSize(isBound ? 1 : 0);
         if (isBound) {
             assertThat(apps.reconciled("a"))
-                    .contains("the pods keep the claim east-a-db-1", "delete the StatefulSet with --cascade=orphan");
+                    .contains("the claim template east", "delete the StatefulSet with --cascade=orphan");
         }
     }
 

@@ -6,6 +6,7 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.operatorlib.DeletionPropagation;
 import io.operatorlib.Meta;
+import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.attempt.StepRefusedException;
@@ -31,6 +32,7 @@ import io.operatorlib.spi.Scheduler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 
 /**
@@ -45,6 +47,9 @@ import org.slf4j.Logger;
 public final class WorkloadApplier<S, T> {
     /** Marks a 0 that the operator applies only because somebody else has set it. */
     private static final String KEPT = "operatorlib.io/kept-replicas";
+
+    /** Each claim takes a request. If any pod of a StatefulSet has got a volume, one of its first pods has. */
+    private static final int MOST_ORDINALS = 10;
 
     private static final Logger LOG = Loggers.get(WorkloadApplier.class);
 
@@ -234,10 +239,10 @@ public final class WorkloadApplier<S, T> {
     }
 
     /** Each claim is named after its template. So after a rename, every pod that restarts would get an empty volume. */
-    private static void checkClaimTemplates(JsonObject desired, JsonObject live) {
+    private void checkClaimTemplates(JsonObject desired, JsonObject live) {
         List<String> kept = listClaimTemplates(desired);
         for (String name : listClaimTemplates(live)) {
-            if (!kept.contains(name)) {
+            if (!kept.contains(name) && mayHaveData(live, name)) {
                 throw new StepRefusedException(
                         StepRefusedException.INVALID,
                         "the StatefulSet is not replaced, because its pods would lose the data of the claim template "
@@ -245,6 +250,24 @@ public final class WorkloadApplier<S, T> {
                                 + ". If they are to run without it, delete the StatefulSet with --cascade=orphan");
             }
         }
+    }
+
+    /** Claims that are still pending have no data, so the revert of a mistyped StorageClass may drop their template. */
+    private boolean mayHaveData(JsonObject set, String template) {
+        ResourceKey key = Json.key(set);
+        long first = Json.number(0, set, "spec", "ordinals", "start");
+        long count = Math.min(MOST_ORDINALS, Math.max(1, WorkloadProgress.replicas(set)));
+        return pods.ifAllowed(
+                        "get",
+                        PodAccess.CLAIMS,
+                        key.namespace(),
+                        () -> LongStream.range(first, first + count)
+                                .mapToObj(pod ->
+                                        new ResourceKey(key.namespace(), template + "-" + key.name() + "-" + pod))
+                                .flatMap(claim -> writer.client().find(PodAccess.CLAIMS, claim).stream())
+                                .anyMatch(claim ->
+                                        !Json.text(claim, "status", "phase").equals("Pending")))
+                .orElse(true);
     }
 
     private static List<String> listClaimTemplates(JsonObject set) {

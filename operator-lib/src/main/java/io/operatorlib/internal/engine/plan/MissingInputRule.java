@@ -36,9 +36,6 @@ import java.util.Optional;
 record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
     private static final KindRef CLAIMS = BuiltInKinds.of(V1PersistentVolumeClaim.class);
 
-    /** Each claim takes a request. If any pod of a StatefulSet has got a volume, one of its first pods has. */
-    private static final int MOST_ORDINALS = 10;
-
     /**
      * Returns why a step is left out, if it is.
      *
@@ -197,19 +194,6 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
                 throw refuseWithout(claim, workload);
             }
         }
-        List<String> templates = listTemplates(desired.json());
-        long first = Json.number(0, live, "spec", "ordinals", "start");
-        long pods = Math.min(MOST_ORDINALS, Math.max(1, WorkloadProgress.replicas(live)));
-        for (String template : listTemplates(live)) {
-            for (long pod = first; pod < first + pods && !templates.contains(template); pod++) {
-                ObjectRef claim =
-                        locateClaim(workload, template + "-" + workload.key().name() + "-" + pod);
-                if (!mayRead(claim)
-                        || findLive(claim).filter(MissingInputRule::hasVolume).isPresent()) {
-                    throw refuseWithout(claim.key().name(), workload);
-                }
-            }
-        }
     }
 
     private static ObjectRef locateClaim(ObjectRef workload, String name) {
@@ -253,12 +237,6 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         var permission = new RequiredPermission(
                 "", CLAIMS.plural(), claim.key().name(), "get", namespace, RequiredPermission.Need.IF_PLANNED);
         return AccessCheck.isGranted(run.objects().writer().client(), permission, namespace);
-    }
-
-    private static List<String> listTemplates(JsonObject workload) {
-        return Json.objects(workload, "spec", "volumeClaimTemplates").stream()
-                .map(template -> Json.text(template, "metadata", "name"))
-                .toList();
     }
 
     private static List<String> listClaims(JsonObject workload) {

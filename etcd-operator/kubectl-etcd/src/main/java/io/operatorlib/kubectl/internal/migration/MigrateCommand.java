@@ -214,7 +214,8 @@ public final class MigrateCommand extends Subcommand {
             throw new Failure("the EtcdCluster " + name
                     + (rehearse
                             ? " is from a real migration. Rehearse with another name in --to"
-                            : " is from a rehearsal. Delete it first: " + suggestDeletion(kubectl)));
+                            : " is from a rehearsal. Delete it first: "
+                                    + kubectl.suggest("delete", "etcdcluster", name)));
         }
         return cluster;
     }
@@ -385,7 +386,9 @@ public final class MigrateCommand extends Subcommand {
                 + "\n              " + objects.suggestCleanup();
     }
 
+    /** The volumes of a real migration outlive its EtcdCluster, and would keep the next migration from starting. */
     private String suggestDeletion(Kubectl kubectl) {
-        return kubectl.suggest("delete", "etcdcluster", name);
+        String cluster = kubectl.suggest("delete", "etcdcluster", name);
+        return rehearse ? cluster : cluster + " && " + kubectl.suggest("delete", "pvc", "-l", "etcd_cluster=" + name);
     }
 }

@@ -37,25 +37,36 @@ public record PrintedCommand(FakeHost host, List<String> words) {
             "get", "-n= -A -l= -o= --watch",
             "describe", "-n=",
             "edit", "-n=",
-            "delete", "-n=",
+            "delete", "-n= -l=",
             "logs", "-n= --previous --tail=",
             "patch", "-n= --type= -p=");
 
     /** The first command after a label, up to the end of its line. */
     public static PrintedCommand find(FakeHost host, String screen, String label) {
+        var commands = findChain(host, screen, label);
+        assertThat(commands).hasSize(1);
+        return commands.get(0);
+    }
+
+    /** The same for a line that may join several commands with {@code &&}. */
+    public static List<PrintedCommand> findChain(FakeHost host, String screen, String label) {
         var line =
                 Pattern.compile(Pattern.quote(label) + "(?s:.*?)kubectl (.*)").matcher(screen);
         assertThat(line.find())
                 .as("a command after '%s' in:%n%s", label, screen)
                 .isTrue();
-        assertThat(line.group(1)).matches("((" + WORD + ")( |$))+");
-        return new PrintedCommand(
-                host,
-                Pattern.compile(WORD)
-                        .matcher(line.group(1))
-                        .results()
-                        .map(word -> word.group().replace("'", ""))
-                        .toList());
+        return Stream.of(line.group(1).split(" && kubectl ", -1))
+                .map(command -> new PrintedCommand(host, splitWords(command)))
+                .toList();
+    }
+
+    private static List<String> splitWords(String command) {
+        assertThat(command).matches("((" + WORD + ")( |$))+");
+        return Pattern.compile(WORD)
+                .matcher(command)
+                .results()
+                .map(word -> word.group().replace("'", ""))
+                .toList();
     }
 
     /** Returns the screen. */
@@ -121,6 +132,9 @@ public record PrintedCommand(FakeHost host, List<String> words) {
     }
 
     private static String findPlural(String resource) {
+        if (resource.equals("pvc")) {
+            return "persistentvolumeclaims";
+        }
         return List.of("pods", "nodes", "deployments").contains(resource)
                 ? resource
                 : findCrd(resource).text("names.plural");

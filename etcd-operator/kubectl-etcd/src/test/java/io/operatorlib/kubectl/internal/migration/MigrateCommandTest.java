@@ -120,9 +120,7 @@ class MigrateCommandTest {
         host.onSleep = old::operate;
         assertThat(host.expect(1, MIGRATE + " --check")).contains("not complete");
 
-        assertThat(PrintedCommand.find(host, host.expect(1, MIGRATE), "migrate again")
-                        .runKubectl("delete"))
-                .containsExactly(CLUSTER);
+        deleteCopyAsAdvised("migrate again");
 
         assertThat(host.expect(0, MIGRATE)).contains("snapshot of revision 2");
     }
@@ -244,7 +242,7 @@ class MigrateCommandTest {
         assertThat(host.expect(1, MIGRATE)).contains("did not start from the snapshot");
         assertThat(host.expect(1, MIGRATE + " --check")).contains("not complete");
 
-        PrintedCommand.find(host, host.expect(1, MIGRATE), "migrate again").runKubectl("delete");
+        deleteCopyAsAdvised("migrate again");
         host.onSleep = () -> {
             old.operate();
             removeRestoreFrom(); // harmless after the restore
@@ -417,6 +415,19 @@ class MigrateCommandTest {
     }
 
     @Test
+    void givingUpLeavesNoCopyOfTheData() {
+        host.onSleep = () -> {
+            old.operate();
+            if (host.get(CLUSTER).exists()) {
+                host.report(CLUSTER, "SpecAccepted", false, "SpecInvalid", "");
+            }
+        };
+        host.expect(1, MIGRATE);
+
+        deleteCopyAsAdvised("To give up");
+    }
+
+    @Test
     void aDryRunShowsTheManifestsWithoutThePassword() {
         assertThat(runWithoutEffect(0, MIGRATE + " --dry-run"))
                 .contains("kind: EtcdBackup", "kind: EtcdCluster", "http://[fd00::7]:2379")
@@ -448,6 +459,17 @@ class MigrateCommandTest {
     void wrongArgumentsReachNoServer(String command) {
         assertThat(host.expect(2, command)).startsWith("error: ");
         assertThat(host.calls).isEmpty();
+    }
+
+    /** The claim of a member outlives the EtcdCluster by default, and the next migration would refuse to start beside it. */
+    private void deleteCopyAsAdvised(String label) {
+        String claim = "persistentvolumeclaims/fresh-a";
+        host.add(claim, "{metadata: {labels: {app: etcd, etcd_cluster: fresh}}}");
+        host.add("persistentvolumeclaims/fresher-a", "{metadata: {labels: {app: etcd, etcd_cluster: fresher}}}");
+
+        assertThat(PrintedCommand.findChain(host, host.expect(1, MIGRATE), label))
+                .flatMap(command -> command.runKubectl("delete"))
+                .containsExactly(CLUSTER, claim);
     }
 
     private void removeRestoreFrom() {

@@ -84,6 +84,14 @@ final class Claims {
         return declared != null && !declared.equals(describe(storage)) && !isBound(claim);
     }
 
+    /** Tells whether the operator has made the claim of this instance, and has never seen a ready pod on it. */
+    static boolean hasNeverServed(Observed<?, ?> seen, String instance) {
+        return find(seen, instance)
+                .map(claim -> claim.getMetadata().getAnnotations())
+                .filter(notes -> notes.containsKey(STORAGE) && !notes.containsKey(PodTemplate.ANNOTATION))
+                .isPresent();
+    }
+
     static boolean isBound(V1PersistentVolumeClaim claim) {
         return !Strings.isNullOrEmpty(Objects.requireNonNull(claim.getSpec()).getVolumeName());
     }

@@ -74,11 +74,14 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
 
     /** The plan of a cluster that has no designation, no pod and no claim. */
     private Plan<PostgresStatus> bootstrap(Observed<ClusterSpec, PostgresStatus> seen) {
-        var first = Designation.first(
-                seen.meta().name() + "-1", ParameterCheck.allowed(seen.spec().settings()));
         return ClusterResources.applyAll(seen)
-                .create(AgentConfig.write(ClusterResources.designation(seen), first))
+                .create(AgentConfig.write(ClusterResources.designation(seen), designateFirst(seen)))
                 .condition(Condition.ready(false, Reason.BOOTSTRAPPING.text(), "the cluster is being created"));
+    }
+
+    private static Designation designateFirst(Observed<ClusterSpec, PostgresStatus> seen) {
+        return Designation.first(
+                seen.meta().name() + "-1", ParameterCheck.allowed(seen.spec().settings()));
     }
 
     static Decision decide(Observed<ClusterSpec, PostgresStatus> seen, ClusterView cluster) {
@@ -88,7 +91,18 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
         if (seen.spec().isPaused()) {
             return Decision.hold(Reason.PAUSED, "spec.paused is set: the operator changes nothing");
         }
-        return designation(seen).isEmpty() ? new Recovery(cluster).decide() : new Planner(cluster).decide();
+        return designation(seen).isEmpty() ? recover(seen, cluster) : new Planner(cluster).decide();
+    }
+
+    /** A cluster that was deleted before it had data, as after a typo in its image, has left an empty volume and nothing to recover. */
+    private static Decision recover(Observed<ClusterSpec, PostgresStatus> seen, ClusterView cluster) {
+        var first = designateFirst(seen);
+        boolean neverHadData = cluster.designation().members().equals(first.members())
+                && cluster.state(first.primary()).role() == InstanceState.Role.EMPTY
+                && Claims.hasNeverServed(seen, first.primary());
+        return neverHadData
+                ? Decision.update(first, Reason.BOOTSTRAPPING, "the volume of an earlier cluster has never had data")
+                : new Recovery(cluster).decide();
     }
 
     private static boolean isPolled(Observed<ClusterSpec, PostgresStatus> seen) {

@@ -153,6 +153,33 @@ class SafeDefaultsTest {
     }
 
     @Test
+    void aClusterThatWasDeletedBeforeItHadDataStartsOnItsEmptyVolume() {
+        cluster.provideVolumes();
+        cluster.declare(2, VOLUMES + ", \"image\": \"postgres:nonexistent\"");
+        cluster.awaitCondition("Ready", "False Bootstrapping: .*correct it");
+        deleteCluster();
+        assertThat(cluster.cluster().list(TestCluster.CLAIMS)).hasSize(1);
+
+        cluster.declare(2, VOLUMES);
+
+        cluster.converges();
+    }
+
+    @Test
+    void aVolumeThatHasLostItsDataIsNotTakenBackAsAnEmptyDatabase() {
+        createShortest(1);
+        var volume = cluster.primary().data();
+        deleteCluster();
+        volume.files = null;
+
+        cluster.declare(1, VOLUMES);
+
+        cluster.awaitCondition("Ready", "Unknown DesignationLost: .*no instance has data");
+        sim.pass(MOMENT);
+        assertThat(volume.files).isNull();
+    }
+
+    @Test
     void aFormerPrimaryIsNotTakenBackAsThePrimaryIfAReplicaHasLaterCommits() {
         createShortest(3);
         cluster.world().cut("db-1", "db-2");

@@ -114,7 +114,7 @@ final class HeldChildren {
                                     .filter(owner -> CleanupHold.readUid(owner).equals(owner))
                                     .count()
                             == 1) {
-                changed |= wanted.isPresent() && needsHold(child.getKey(), child.getValue())
+                changed |= (wanted.isPresent() && needsHold(child.getKey(), child.getValue()))
                         ? write(
                                 run,
                                 child.getKey(),

@@ -124,9 +124,9 @@ class TypeLimitsTest {
     }
 
     @Test
-    void aVeryLongDurationDoesNotBecomeNegative() {
+    void aVeryLongDurationIsReadExactly() {
         assertThat(Codec.SHARED.decode(Duration.class, new JsonPrimitive("3000000h")))
-                .isEqualTo(Duration.ofNanos(Long.MAX_VALUE));
+                .isEqualTo(Duration.ofHours(3_000_000));
     }
 
     record Wide(long n) {}

@@ -345,3 +345,44 @@ spec:
   selector:
     matchLabels:
       app: postgres-operator
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: postgres-operator-namespace
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchLabels:
+        kubernetes.io/metadata.name: postgres-operator
+    objectSelector: {}
+    resourceRules:
+    - apiGroups:
+      - postgres.operatorlib.io
+      apiVersions:
+      - "*"
+      operations:
+      - CREATE
+      resources:
+      - postgresclusters
+      scope: Namespaced
+  matchConditions:
+  - name: not-by-the-operator
+    expression: "request.userInfo.username != 'system:serviceaccount:postgres-operator:postgres-operator'"
+  - name: no-conversion-probe
+    expression: "!object.metadata.?annotations[?'operatorlib.io/conversion-probe'].hasValue()"
+  validations:
+  - expression: "!namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'operatorlib.io/allow-resources'].orValue('') == 'true'"
+    message: "deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace postgres-operator operatorlib.io/allow-resources=true"
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: postgres-operator-namespace
+spec:
+  policyName: postgres-operator-namespace
+  validationActions:
+  - Deny

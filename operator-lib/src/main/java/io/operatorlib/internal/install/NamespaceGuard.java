@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 final class NamespaceGuard {
     private static final String ALLOW = "operatorlib.io/allow-resources";
 
-    // matchConstraints spells out its defaults: the field is atomic, so a second server-side apply would conflict with
-    // the first
+    // matchConstraints is atomic, so it spells out its defaults, or another field manager would conflict
     private static final String POLICY = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy

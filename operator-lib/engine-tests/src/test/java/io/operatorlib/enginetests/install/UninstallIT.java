@@ -45,8 +45,10 @@ class UninstallIT {
             kubectl("apply --server-side -f crds.yaml -f install.yaml").successful();
             // the API server loads policies with a delay
             Await.until("it refuses", () -> kubectl(TRY_BESIDE).output().contains(REFUSAL));
-            kubectl("apply --server-side --field-manager=another -f install.yaml")
-                    .successful();
+            assertThat(kubectl("apply --server-side --field-manager=another -f install.yaml")
+                            .output())
+                    .contains(
+                            "validatingadmissionpolicy.admissionregistration.k8s.io/web-namespace serverside-applied");
 
             kubectl("-n default create -f site.yaml").successful();
             kubectl("-n web create --dry-run=server -f probe.yaml").successful();

@@ -432,7 +432,9 @@ final class KeyReconciler<S, T> {
                         .status()
                         .filter(any -> unknownReads.contains(Resource.class))
                         .map(why -> new MissingInput(
-                                ", because " + why + ". Correct the status", /* holdsAllWrites= */ false)));
+                                ", because " + why + ". Correct the status",
+                                /* holdsAllWrites= */ false,
+                                /* onlyListings= */ false)));
     }
 
     /** After a reconcile that had nothing to do, a change that the reconciler has not read needs no further one. */

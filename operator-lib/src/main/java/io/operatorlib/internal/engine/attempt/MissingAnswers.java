@@ -58,19 +58,24 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
         }
         var lists = keepOnly(type -> read.contains(type) && listings.contains(type));
         var polls = keepOnly(type -> read.contains(type) && !listings.contains(type));
+        Optional<Failure> failed = polls.findFailed(seen).filter(any -> !expectsFailures);
+        Optional<Failure> pending = polls.findPending(seen);
+        boolean onlyListings = failed.isEmpty() && pending.isEmpty();
         return lists.findFailed(seen)
-                .or(() -> polls.findFailed(seen).filter(any -> !expectsFailures))
-                .map(poll -> describe(poll, /* holdsAllWrites= */ false))
-                .or(() -> polls.findPending(seen).map(poll -> describe(poll, !expectsFailures)))
-                .or(() -> lists.findPending(seen).map(poll -> describe(poll, /* holdsAllWrites= */ false)));
+                .or(() -> failed)
+                .map(poll -> describe(poll, /* holdsAllWrites= */ false, onlyListings))
+                .or(() -> pending.map(poll -> describe(poll, !expectsFailures, onlyListings)))
+                .or(() ->
+                        lists.findPending(seen).map(poll -> describe(poll, /* holdsAllWrites= */ false, onlyListings)));
     }
 
     private MissingAnswers keepOnly(Predicate<Class<?>> test) {
         return new MissingAnswers(states.stream().filter(test).toList(), listings);
     }
 
-    private static MissingInput describe(Failure poll, boolean holdsAllWrites) {
-        return new MissingInput(" until " + poll.step() + " has an answer: " + poll.message(), holdsAllWrites);
+    private static MissingInput describe(Failure poll, boolean holdsAllWrites, boolean onlyListings) {
+        return new MissingInput(
+                " until " + poll.step() + " has an answer: " + poll.message(), holdsAllWrites, onlyListings);
     }
 
     private Optional<Failure> find(Observed<?, ?> seen, Predicate<Polled> test, String reason) {

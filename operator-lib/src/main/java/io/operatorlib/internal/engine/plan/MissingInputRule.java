@@ -103,7 +103,8 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
 
     private boolean risksData(Step step) {
         if (step instanceof Step.Generate generate) {
-            return run.isRotationDue(generate);
+            // a plan reads a listing for its status, and the outage of that system must not hold up its children
+            return !input.onlyListings() && run.isRotationDue(generate);
         }
         boolean isRepeatable = step instanceof Step.Delete
                 || (step instanceof Step.Action action && action.record().isEmpty());

@@ -126,7 +126,7 @@ class TypeLimitsTest {
     @Test
     void aVeryLongDurationIsReadExactly() {
         assertThat(Codec.SHARED.decode(Duration.class, new JsonPrimitive("3000000h")))
-                .isEqualTo(Duration.ofHours(3_000_000));
+                .isEqualTo(Duration.ofDays(125_000));
     }
 
     record Wide(long n) {}

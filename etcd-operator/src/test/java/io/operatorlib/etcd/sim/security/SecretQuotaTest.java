@@ -64,6 +64,7 @@ class SecretQuotaTest {
     @Slow
     void aClusterOfAnEarlierReleaseIsChangedAndGetsTheSecretLater(String secret) {
         cluster.editSpec("tls", "{\"clients\": \"Required\"}");
+        cluster.editSpec("options", "{\"autoCompactionMode\": \"periodic\", \"autoCompactionRetention\": \"0\"}");
         if (secret.endsWith("copies")) {
             supplyCertificates();
         }

@@ -37,6 +37,12 @@ class EtcdChecksTest {
                 .quietFor(Duration.ofMinutes(1))
                 // the bootstrap record keeps the spec of the first members
                 .ignoreField("configmaps", "data.template")
+                // it also notes the generation at which the spec began to omit a protection
+                .ignoreField("configmaps", "metadata.annotations.*/refused-generation")
+                // these outlive the cluster, with its claims
+                .ignoreObjects("secrets", "*-ca")
+                .ignoreObjects("secrets", "*-client")
+                .exempt("regeneratedSecrets", "secrets/db-*", "etcd reads a new certificate without a restart")
                 // an upgrade replaces a member that has not joined yet, so servesAsDeclared counts the claims instead
                 .ignoreObjects("persistentvolumeclaims", "*")
                 .ignoreObjects("persistentvolumes", "*")

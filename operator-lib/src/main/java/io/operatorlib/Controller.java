@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -275,6 +276,26 @@ public final class Controller<S, T> {
         return addPoll(new DeclaredPoll<>(type, interval, deadline, new DeclaredPoll.State<>(source)));
     }
 
+    /**
+     * Holds back a poll that you have declared before, until the observation has what the poll needs. It begins as soon as the predicate is true.
+     *
+     * <pre>{@code
+     * controller.pollsOnlyWhen(Ring.class, seen -> !seen.owned(V1Secret.class).isEmpty(), "the password exists")
+     * }</pre>
+     *
+     * <p>Meanwhile the state is unknown, with the cause {@link ExternalState.Cause.Type#NOT_DUE}. That is no failure, so it causes no warning and leaves
+     * {@code Reconciled} alone, and the plan can create what is missing. But it is no answer either: a plan that has read the state
+     * {@linkplain Observed#externalState prunes nothing}, and such a cleanup keeps its finalizer.
+     *
+     * @param due a pure function
+     * @param what completes the state's reason, "not due until …"
+     */
+    public Controller<S, T> pollsOnlyWhen(Class<?> type, Predicate<Observed<S, T>> due, String what) {
+        Optional<String> awaited = Optional.of(what);
+        return new Controller<>(declared.addPollInput(
+                type, seen -> due.test(seen) ? Optional.empty() : awaited, ".pollsOnlyWhen(...)"));
+    }
+
     private Controller<S, T> addPoll(DeclaredPoll<S, T> poll) {
         return new Controller<>(declared.withPolls(plus(declared.polls(), poll)));
     }
@@ -418,6 +439,16 @@ public final class Controller<S, T> {
     /** Lets plans {@linkplain Plan#apply(ExternalKind, String, Object) apply} the objects of an external system, and adds their cleanup. */
     public Controller<S, T> manages(ExternalSystem<S, T> system) {
         return new Controller<>(DeclaredSystems.add(declared, ExternalInternals.settingsOf(system)));
+    }
+
+    /**
+     * Lets the reconciler plan the {@linkplain Members#rollout rollout of members}. Declare the poll of their state first.
+     *
+     * <p>The controller then {@linkplain #owns(Class) owns} StatefulSets. It also watches the pods and claims with the members' label, which the reconciler, its polls
+     * and its actions find in {@link Observed#watched(Class)}. Its resources count as having {@linkplain #serverPerResource servers of their own}.
+     */
+    public Controller<S, T> manages(Members<?> members) {
+        return new Controller<>(members.declared().addTo(declared));
     }
 
     /**

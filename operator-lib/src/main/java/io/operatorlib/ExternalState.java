@@ -63,7 +63,9 @@ public sealed interface ExternalState<E> {
             /** The operator may not get an object for {@link Controller#reads}. */
             FORBIDDEN,
             /** A request for {@link Controller#reads} has failed in another way. */
-            REQUEST_FAILED
+            REQUEST_FAILED,
+            /** The source was not called, because something is missing that it needs: see {@link Controller#pollsOnlyWhen}. */
+            NOT_DUE
         }
 
         /** A cause without an exception. */

@@ -10,6 +10,7 @@ import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.Children;
 import io.operatorlib.internal.external.Listing;
 import io.operatorlib.internal.fields.OwnAnnotations;
+import io.operatorlib.internal.formats.ChildNames;
 import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Codec;
@@ -412,9 +413,11 @@ public final class Observed<S, T> {
      * Metadata for a child, with this resource's namespace and an owner reference. For the Site {@code hello},
      * {@code childMeta("web")} has the name {@code hello-web}. Kubernetes deletes the child when the resource is
      * deleted.
+     *
+     * <p>A name of more than 253 characters is shortened, and ends with a hash. {@link Resources} does the same for kinds with a lower limit.
      */
     public V1ObjectMeta childMeta(String suffix) {
-        return ownedMeta(meta().name() + "-" + suffix);
+        return ownedMeta(ChildNames.shorten(meta().name() + "-" + suffix, ChildNames.LONGEST));
     }
 
     /** Metadata for an object with that name, in this resource's namespace, owned by it. */
@@ -431,6 +434,11 @@ public final class Observed<S, T> {
                 .uid(meta().uid())
                 .controller(true)
                 .blockOwnerDeletion(true);
+    }
+
+    /** Tells whether {@link #watched(Class)} accepts a type. */
+    boolean watches(Class<?> type) {
+        return restMissing || watched.containsKey(type);
     }
 
     /** The whole claims that the resource owns or watches. */

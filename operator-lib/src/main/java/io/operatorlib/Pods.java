@@ -20,6 +20,7 @@ import io.kubernetes.client.openapi.models.V1SeccompProfile;
 import io.kubernetes.client.openapi.models.V1SecretKeySelector;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1SecurityContext;
+import io.kubernetes.client.openapi.models.V1TCPSocketAction;
 import io.kubernetes.client.openapi.models.V1Volume;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,11 @@ public final class Pods {
     /** A probe that sends a GET request, with Kubernetes' default times. */
     public static V1Probe httpProbe(String path, int port) {
         return new V1Probe().httpGet(new V1HTTPGetAction().path(path).port(new IntOrString(port)));
+    }
+
+    /** A probe that opens a TCP connection, with Kubernetes' default times. */
+    public static V1Probe tcpProbe(int port) {
+        return new V1Probe().tcpSocket(new V1TCPSocketAction().port(new IntOrString(port)));
     }
 
     /** A volume with a file for each key of a Secret. */

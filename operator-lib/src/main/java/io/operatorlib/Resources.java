@@ -5,6 +5,8 @@ import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.RbacV1Subject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1CronJob;
+import io.kubernetes.client.openapi.models.V1CronJobSpec;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1DeploymentSpec;
 import io.kubernetes.client.openapi.models.V1HTTPIngressPath;
@@ -14,10 +16,14 @@ import io.kubernetes.client.openapi.models.V1IngressBackend;
 import io.kubernetes.client.openapi.models.V1IngressRule;
 import io.kubernetes.client.openapi.models.V1IngressServiceBackend;
 import io.kubernetes.client.openapi.models.V1IngressSpec;
+import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1JobTemplateSpec;
 import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimSpec;
+import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
+import io.kubernetes.client.openapi.models.V1PodDisruptionBudgetSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1RoleBinding;
 import io.kubernetes.client.openapi.models.V1RoleRef;
@@ -29,21 +35,24 @@ import io.kubernetes.client.openapi.models.V1ServiceSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
+import io.operatorlib.internal.formats.ChildNames;
 import io.operatorlib.internal.json.Codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builders for the objects that most operators apply: workloads, Services, Ingresses, PersistentVolumeClaims and
- * RoleBindings.
+ * Builders for the objects that most operators apply: workloads, Services, Ingresses, PersistentVolumeClaims,
+ * PodDisruptionBudgets and RoleBindings.
  *
  * <pre>{@code
  * var labels = Map.of("site", seen.meta().name());
@@ -54,7 +63,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The results are ordinary client-java models, so you can set further fields before you apply them. {@link Pods}
  * builds the parts of a pod, and {@link #contentHash(List)} helps to restart pods when their configuration changes.
  *
- * <p>For any other kind, such as a PodDisruptionBudget, build client-java's model yourself, with {@link Observed#childMeta} as its metadata.
+ * <p>Services, StatefulSets and CronJobs need shorter names than your resources may have. If a name is not valid for its kind, the builder replaces its end by a
+ * hash. So take the name from the result where another object refers to it.
+ *
+ * <p>For any other kind, such as a NetworkPolicy, build client-java's model yourself, with {@link Observed#childMeta} as its metadata.
  */
 public final class Resources {
     /** 128 bits: no collision by chance, and short enough for a label. */
@@ -130,8 +142,14 @@ public final class Resources {
      * A Service with a cluster IP, which leads clients to the selected pods that are ready.
      *
      * @param ports port numbers by port name; the pods listen on the same numbers
+     * @throws IllegalArgumentException if the selector is empty
      */
     public static V1Service service(V1ObjectMeta meta, Map<String, String> selector, Map<String, Integer> ports) {
+        if (selector.isEmpty()) {
+            throw new IllegalArgumentException("the Service " + meta.getName()
+                    + " has an empty selector, so it would lead to no pod: pass the labels of its pods."
+                    + " If you write its EndpointSlices yourself, build a V1Service");
+        }
         var spec = new V1ServiceSpec().selector(selector);
         new TreeMap<>(ports)
                 .forEach((name, number) -> spec.addPortsItem(new V1ServicePort()
@@ -139,7 +157,18 @@ public final class Resources {
                         .port(number)
                         .protocol("TCP")
                         .targetPort(new IntOrString(number))));
-        return new V1Service().metadata(meta).spec(spec);
+        return new V1Service()
+                .metadata(rename(meta, name -> ChildNames.toDnsLabel(name, ChildNames.LONGEST_LABEL)))
+                .spec(spec);
+    }
+
+    /** The caller may use the same metadata for an object of another kind, so it stays as it is. */
+    private static V1ObjectMeta rename(V1ObjectMeta meta, UnaryOperator<String> makeValid) {
+        String name = Objects.requireNonNullElse(meta.getName(), "");
+        String valid = makeValid.apply(name);
+        return valid.equals(name)
+                ? meta
+                : Codec.SHARED.copyModel(V1ObjectMeta.class, meta).name(valid);
     }
 
     /**
@@ -147,6 +176,7 @@ public final class Resources {
      * other before any of them is ready.
      *
      * @param ports port numbers by port name; the pods listen on the same numbers
+     * @throws IllegalArgumentException if the selector is empty
      */
     public static V1Service headlessService(
             V1ObjectMeta meta, Map<String, String> selector, Map<String, Integer> ports) {
@@ -183,15 +213,88 @@ public final class Resources {
                         .template(selected(template, selector)));
     }
 
-    /** A StatefulSet, built like a {@link #deployment}. For DNS names of its pods, set {@code serviceName} in its spec. */
+    /**
+     * A StatefulSet, built like a {@link #deployment}. For DNS names of its pods, set {@code serviceName} in its spec.
+     *
+     * <p>A name of 53 to 63 characters stays, because the API server accepts it, although Kubernetes can seldom create its pods.
+     */
     public static V1StatefulSet statefulSet(
             V1ObjectMeta meta, Map<String, String> selector, int replicas, V1PodTemplateSpec template) {
         return new V1StatefulSet()
-                .metadata(meta)
+                .metadata(rename(
+                        meta,
+                        name -> name.length() <= ChildNames.LONGEST_LABEL && !name.contains(".")
+                                ? name
+                                : nameStatefulSet(name)))
                 .spec(new V1StatefulSetSpec()
                         .replicas(replicas)
                         .selector(new V1LabelSelector().matchLabels(new TreeMap<>(selector)))
                         .template(selected(template, selector)));
+    }
+
+    /**
+     * A StatefulSet for the members of a cluster. It has the owner, the name and the selector of their {@linkplain #headlessService headless Service}, and
+     * a name of more than 52 characters is shortened. Its pods start at the same time, because a member may need the others to become ready.
+     *
+     * <pre>{@code
+     * var claim = Resources.persistentVolumeClaim(new V1ObjectMeta().name("data"), "8Gi", null);
+     * var set = Resources.statefulSet(service, 3, template, claim);
+     * }</pre>
+     *
+     * @param claims the templates of each pod's claims. A container mounts one by the template's name
+     */
+    public static V1StatefulSet statefulSet(
+            V1Service service, int replicas, V1PodTemplateSpec template, V1PersistentVolumeClaim... claims) {
+        V1ObjectMeta meta = Codec.SHARED.copyModel(V1ObjectMeta.class, service.getMetadata());
+        var selector =
+                Objects.requireNonNull(Objects.requireNonNull(service.getSpec()).getSelector());
+        var set = statefulSet(rename(meta, Resources::nameStatefulSet), selector, replicas, template);
+        Objects.requireNonNull(set.getSpec())
+                .serviceName(meta.getName())
+                .podManagementPolicy("Parallel")
+                .volumeClaimTemplates(new ArrayList<>(List.of(claims)));
+        return set;
+    }
+
+    private static String nameStatefulSet(String name) {
+        return ChildNames.toDnsLabel(name, ChildNames.LONGEST_PREFIX);
+    }
+
+    /**
+     * A CronJob whose Jobs never run at the same time. A pod without a restart policy gets {@code Never}.
+     *
+     * @param schedule for example {@code 0 2 * * *}
+     */
+    public static V1CronJob cronJob(V1ObjectMeta meta, String schedule, V1PodTemplateSpec template) {
+        var copy = Codec.SHARED.copyModel(V1PodTemplateSpec.class, template);
+        if (copy.getSpec() != null && copy.getSpec().getRestartPolicy() == null) {
+            copy.getSpec().restartPolicy("Never");
+        }
+        return new V1CronJob()
+                .metadata(rename(meta, name -> ChildNames.shorten(name, ChildNames.LONGEST_PREFIX)))
+                .spec(new V1CronJobSpec()
+                        .schedule(schedule)
+                        .concurrencyPolicy("Forbid")
+                        .jobTemplate(new V1JobTemplateSpec().spec(new V1JobSpec().template(copy))));
+    }
+
+    /**
+     * A PodDisruptionBudget that lets the drain of a node evict only so many of the selected pods at a time.
+     *
+     * @throws IllegalArgumentException if the selector is empty
+     */
+    public static V1PodDisruptionBudget disruptionBudget(
+            V1ObjectMeta meta, Map<String, String> selector, int maxUnavailable) {
+        if (selector.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the PodDisruptionBudget " + meta.getName()
+                            + " has an empty selector, so it would cover all pods of its namespace: pass the labels of its pods");
+        }
+        return new V1PodDisruptionBudget()
+                .metadata(meta)
+                .spec(new V1PodDisruptionBudgetSpec()
+                        .selector(new V1LabelSelector().matchLabels(new TreeMap<>(selector)))
+                        .maxUnavailable(new IntOrString(maxUnavailable)));
     }
 
     private static V1PodTemplateSpec selected(V1PodTemplateSpec template, Map<String, String> selector) {

@@ -21,6 +21,7 @@ import io.operatorlib.internal.pods.HeldPods;
 import io.operatorlib.internal.pods.JobOnClaims;
 import io.operatorlib.internal.pods.JobRun;
 import io.operatorlib.internal.pods.MarkedClaims;
+import io.operatorlib.internal.pods.MemberPlanner;
 import io.operatorlib.internal.pods.Revision;
 import io.operatorlib.internal.pods.WorkloadProgress;
 import io.operatorlib.internal.steps.Facts;
@@ -64,6 +65,7 @@ public final class Rollout {
     private final boolean autoscaled;
     private final boolean replaceable;
     private final @Nullable Mark mark;
+    private final MemberPlanner.@Nullable Decision members;
     private final Optional<? extends KubernetesObject> live;
     private final Supplier<WorkloadProgress> progress = Suppliers.memoize(this::observedProgress);
 
@@ -76,8 +78,10 @@ public final class Rollout {
             @Nullable Revision revision,
             boolean autoscaled,
             boolean replaceable,
-            @Nullable Mark mark) {
+            @Nullable Mark mark,
+            MemberPlanner.@Nullable Decision members) {
         this.mark = mark;
+        this.members = members;
         this.seen = seen;
         this.desired = desired;
         this.kind = BuiltInKinds.of(desired.getClass()).kind();
@@ -109,7 +113,8 @@ public final class Rollout {
             throw new IllegalArgumentException("the rollout of " + meta.getName()
                     + " can only be observed if the resource owns it: take its metadata from ownedMeta or childMeta");
         }
-        return new Rollout(seen, dropRememberedValues(with(workload, meta), seen.meta()), null, false, false, null);
+        return new Rollout(
+                seen, dropRememberedValues(with(workload, meta), seen.meta()), null, false, false, null, null);
     }
 
     /** They are not written, so they must not change the revision. */
@@ -130,7 +135,11 @@ public final class Rollout {
      */
     public Rollout autoscaled() {
         require("autoscaled", "Deployment", "StatefulSet");
-        return new Rollout(seen, desired, revision, true, replaceable, null);
+        if (members != null) {
+            throw new IllegalStateException("an autoscaler would remove members of " + this
+                    + " without a drain: let it scale your resource, through the scale subresource");
+        }
+        return new Rollout(seen, desired, revision, true, replaceable, null, null);
     }
 
     /**
@@ -140,12 +149,17 @@ public final class Rollout {
      * template would be dropped or renamed after a pod has got its volume, because the pods would lose that data. If you mean that, let the plan
      * {@linkplain Plan#delete delete} the StatefulSet with {@link DeletionPropagation#ORPHAN}.
      *
-     * <p>During the replacement, {@code Reconciled} has the reason {@code Replacing}. Afterwards the condition
-     * {@code WorkloadsUpToDate} names pods and claims that lack the change.
+     * <p>During the replacement, {@code Reconciled} has the reason {@code Replacing}. Afterwards the library enlarges the claims that
+     * request less than their template. The condition {@code WorkloadsUpToDate} names pods and claims that lack the change, such as claims that
+     * would have to shrink, or whose StorageClass allows no expansion.
      */
     public Rollout replaceable() {
         require("replaceable", "StatefulSet");
-        return new Rollout(seen, desired, revision, autoscaled, true, null);
+        return new Rollout(seen, desired, revision, autoscaled, true, null, members);
+    }
+
+    Rollout withMembers(MemberPlanner.Decision decision) {
+        return new Rollout(seen, desired, revision, autoscaled, replaceable, null, decision);
     }
 
     /**
@@ -157,7 +171,7 @@ public final class Rollout {
      */
     public Rollout oncePer(String input) {
         require("oncePer", "Job");
-        return new Rollout(seen, desired, Revision.ofText(input), autoscaled, replaceable, null);
+        return new Rollout(seen, desired, Revision.ofText(input), autoscaled, replaceable, null, null);
     }
 
     /**
@@ -172,7 +186,7 @@ public final class Rollout {
     public Rollout onceOn(ClaimMark claim, String text) {
         require("onceOn", "Job");
         var wanted = new Mark(claim.claims(), claim.claims().checkText(text));
-        return new Rollout(seen, desired, Revision.ofText(text), autoscaled, replaceable, wanted);
+        return new Rollout(seen, desired, Revision.ofText(text), autoscaled, replaceable, wanted, null);
     }
 
     private void require(String method, String... kinds) {
@@ -186,7 +200,11 @@ public final class Rollout {
      * If a StatefulSet has a partition, the pods below the partition may keep their former spec.
      */
     public boolean complete() {
-        return progress.get().complete();
+        return progress.get().complete() && findAwaitedMembers().isEmpty();
+    }
+
+    private Optional<String> findAwaitedMembers() {
+        return members == null ? Optional.empty() : members.awaited();
     }
 
     /** Tells whether the Job has failed for good, or the Deployment has exceeded its progress deadline. */
@@ -196,7 +214,10 @@ public final class Rollout {
 
     /** The condition {@code Ready}, with the reason {@code RolledOut}, {@code RollingOut} or {@code RolloutFailed}. */
     public Condition readyCondition() {
-        WorkloadProgress now = progress.get();
+        WorkloadProgress now = findAwaitedMembers()
+                .map(what -> WorkloadProgress.underWay(
+                        "waiting until " + what + "; " + progress.get().message()))
+                .orElseGet(progress);
         String message = this + ": " + now.message();
         return switch (now.state()) {
             case COMPLETE -> Condition.ready(true, "RolledOut", message);
@@ -238,7 +259,8 @@ public final class Rollout {
 
     private boolean hasBeenComplete() {
         return !(desired instanceof V1Job)
-                && (complete() || live.filter(revision::wasCompleteIn).isPresent());
+                && (progress.get().complete()
+                        || live.filter(revision::wasCompleteIn).isPresent());
     }
 
     private WorkloadProgress observedProgress() {
@@ -266,7 +288,9 @@ public final class Rollout {
 
     /** @param awaited whether all later steps wait for the rollout */
     <T> Plan<T> addTo(Plan<T> plan, boolean awaited) {
-
+        if (desired instanceof V1StatefulSet) {
+            plan = plan.independently(this.<T>planMembers()).independently(this.<T>planEnlargements());
+        }
         Plan<T> own = addSteps(Plan.withoutStatus());
         for (Plan.Note warning : own.events()) {
             plan = plan.warningEvent(warning.reason(), warning.message());
@@ -277,9 +301,31 @@ public final class Rollout {
                 workload,
                 own.steps(),
                 complete() || (!awaited && hasBeenComplete()),
-                progress.get().message(),
+                findAwaitedMembers()
+                        .map(what -> "waiting until " + what)
+                        .orElse(progress.get().message()),
                 awaited,
                 findFacts()));
+    }
+
+    private <T> Plan<T> planMembers() {
+        if (members == null) {
+            return Plan.withoutStatus();
+        }
+        Plan<T> plan = members.work().withoutReports();
+        String awaited = members.awaited().orElse("");
+        if (members.needsUser()) {
+            plan = plan.warningEvent(Findings.NEEDS_ACTION, this + ": waiting until " + awaited);
+        }
+        return awaited.isEmpty() ? plan : plan.waitUntil(false, awaited);
+    }
+
+    /** An enlargement cannot be taken back, so none is made for a template that the user has corrected since. */
+    private <T> Plan<T> planEnlargements() {
+        List<Step> patches = live.filter(set -> revision.isIn(set, desired)).isPresent()
+                ? findings().enlargements()
+                : List.of();
+        return Plan.<T>withoutStatus().replace(null, patches);
     }
 
     private Facts findFacts() {

@@ -1,6 +1,11 @@
 package io.operatorlib.external;
 
+import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.CustomObject;
+import io.operatorlib.Kind;
+import io.operatorlib.Meta;
 import java.time.Duration;
+import java.util.List;
 
 /** What one call of an {@link ExternalClient} needs to know. Use it only during that call. */
 public interface ExternalCall {
@@ -13,6 +18,24 @@ public interface ExternalCall {
      */
     <S> S spec(Class<S> type);
 
+    /** The metadata of the resource. */
+    Meta meta();
+
+    /**
+     * The resource in which the system {@linkplain ExternalSystem#hostedBy runs}, for example for an address in its status.
+     *
+     * @throws IllegalStateException if the system has no host of this kind
+     */
+    <H, U> CustomObject<H, U> host(Kind<H, U> kind);
+
+    /**
+     * The pods of the host, in the order of their names. At least one is ready. A pod that is being replaced is missing for a while, so ask the
+     * application which members it has, if each of them keeps its own copy of an object.
+     *
+     * @throws IllegalStateException if the system has no host
+     */
+    List<V1Pod> hostPods();
+
     /**
      * A value of the Secret that {@link ExternalSystem#credentials} names, without a line break at its end.
      *
@@ -21,7 +44,7 @@ public interface ExternalCall {
     String credential(String key);
 
     /**
-     * The object's password, in {@code create} and {@code setPassword}.
+     * The object's password, in {@code create}, {@code update} and {@code setPassword}. An update needs it if it gives the object to a member that lacks it.
      *
      * @throws IllegalStateException in any other call, or if the plan has no password for the object
      */

@@ -4,7 +4,9 @@ import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.Resource;
+import io.operatorlib.internal.declarations.Host;
 import io.operatorlib.internal.declarations.ImmutableSystemSettings;
+import io.operatorlib.internal.declarations.InstanceLabel;
 import io.operatorlib.internal.declarations.SystemSettings;
 import io.operatorlib.internal.kube.Names;
 import java.time.Duration;
@@ -99,6 +101,39 @@ public final class ExternalSystem<S, T> {
      */
     public ExternalSystem<S, T> credentials(Function<Resource<S, T>, String> secret) {
         return new ExternalSystem<>(settings.withCredentials(secret));
+    }
+
+    /**
+     * Declares that the system runs in another resource of the same namespace, its <em>host</em>, as the users of a database cluster do. A client
+     * finds the server with {@link ExternalCall#host} or {@link ExternalCall#hostPods}.
+     *
+     * <pre>{@code
+     * system.hostedBy(CLUSTER, user -> user.spec().cluster(), "example.com/cluster")
+     * }</pre>
+     *
+     * <ul>
+     *   <li>No client is called until the host exists and has a ready pod. The plan waits, and {@code Reconciled} says for what.
+     *   <li>A change of the host starts a listing. So does a pod that comes, goes, restarts or changes its readiness, and no plan is made from the listing before.
+     *   <li>A deleted resource goes without a call only if the host, its pods and its claims are all gone. While a claim is left, the host could return with
+     *       the resource's objects, so the deletion waits and names the claim. The library does not see a backup, or a volume that has outlived its claim.
+     *   <li>A resource that has reached its host cannot move to another one, because its objects would stay behind. Its plan waits until the edit is reverted.
+     * </ul>
+     *
+     * <p>The controller references the host, and watches its pods and claims, so the reconciler finds all three in {@code seen.watched}. For that reason a
+     * controller can have only one hosted system. Each host counts as a {@link #server}, unless you declare another key.
+     *
+     * @param name a pure function that gives the host's name
+     * @param label the key of a label that the host's pods and claims have, with the host's name as its value. {@link io.operatorlib.Members#labels} gives
+     *     such a label, and a StatefulSet puts the labels of its selector on its claims
+     */
+    public ExternalSystem<S, T> hostedBy(Kind<?, ?> hosts, Function<Resource<S, T>, String> name, String label) {
+        if (!hosts.namespaced()) {
+            throw new IllegalArgumentException(hosts.kind() + " has no namespace, so it cannot be a host");
+        }
+        var host = new Host<>(settings.name(), hosts, Objects.requireNonNull(name), new InstanceLabel(label));
+        return new ExternalSystem<>(settings.withHost(host)
+                .withServer(settings.server()
+                        .orElse(resource -> host.locate(resource).toString())));
     }
 
     /**

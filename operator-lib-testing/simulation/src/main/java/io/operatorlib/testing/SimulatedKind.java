@@ -1,7 +1,11 @@
 package io.operatorlib.testing;
 
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.ActionRejectedException;
 import io.operatorlib.Controller;
+import io.operatorlib.CustomObject;
+import io.operatorlib.Kind;
+import io.operatorlib.Meta;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
@@ -12,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -228,6 +233,21 @@ public final class SimulatedKind<D> {
         @Override
         public <S> S spec(Class<S> type) {
             return call.spec(type);
+        }
+
+        @Override
+        public Meta meta() {
+            return call.meta();
+        }
+
+        @Override
+        public <H, U> CustomObject<H, U> host(Kind<H, U> kind) {
+            return call.host(kind);
+        }
+
+        @Override
+        public List<V1Pod> hostPods() {
+            return call.hostPods();
         }
 
         @Override

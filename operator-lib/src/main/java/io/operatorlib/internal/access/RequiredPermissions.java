@@ -18,6 +18,7 @@ import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermission.Need;
 import io.operatorlib.internal.cache.WatchSelector;
 import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredMembers.FormerClaims;
 import io.operatorlib.internal.declarations.Watch;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
@@ -229,7 +230,14 @@ public final class RequiredPermissions {
         KindRef pods = BuiltInKinds.of(V1Pod.class);
         if (owns.test(V1StatefulSet.class)) {
             add(pods, "", "", Need.IF_PLANNED, List.of("get", "list", "patch"));
-            add(BuiltInKinds.of(V1PersistentVolumeClaim.class), "", "", Need.IF_PLANNED, List.of("get"));
+            KindRef claims = BuiltInKinds.of(V1PersistentVolumeClaim.class);
+            add(claims, "", "", Need.IF_PLANNED, List.of("get", "patch"));
+            if (controller
+                    .members()
+                    .filter(members -> members.formerClaims() == FormerClaims.DELETED)
+                    .isPresent()) {
+                add(claims, "", "", Need.IF_PLANNED, List.of("delete"));
+            }
         } else if (owns.test(V1Job.class) && (owns.test(V1Deployment.class) || owns.test(V1DaemonSet.class))) {
             add(pods, "", "", Need.IF_PLANNED, List.of("list"));
         }

@@ -69,6 +69,8 @@ public abstract class Declarations<S, T> {
 
     public abstract List<Lookup<S, T, ?>> lookups();
 
+    public abstract Optional<DeclaredMembers> members();
+
     @Value.Default
     public Function<Resource<S, T>, List<Measure>> gauges() {
         return resource -> List.of();
@@ -148,6 +150,22 @@ public abstract class Declarations<S, T> {
         return ImmutableDeclarations.copyOf(this)
                 .withHandlers(handlers().stream()
                         .map(own -> new DeclaredHandler<>(own.family(), own.deadline(), handler))
+                        .toList());
+    }
+
+    /**
+     * A copy in which a poll has one more input.
+     *
+     * @param call the author's, for the message
+     */
+    public ImmutableDeclarations<S, T> addPollInput(Class<?> type, PollInput<S, T> input, String call) {
+        if (polls().stream().noneMatch(poll -> poll.type().equals(type))) {
+            throw new IllegalArgumentException("the controller of " + kind() + " does not poll " + type.getSimpleName()
+                    + ": add .polls(" + type.getSimpleName() + ".class, ...) before " + call);
+        }
+        return ImmutableDeclarations.copyOf(this)
+                .withPolls(polls().stream()
+                        .map(poll -> poll.type().equals(type) ? poll.with(input) : poll)
                         .toList());
     }
 

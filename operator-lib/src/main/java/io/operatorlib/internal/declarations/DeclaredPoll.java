@@ -12,6 +12,7 @@ import io.operatorlib.internal.kube.KindRef;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -20,9 +21,19 @@ import java.util.function.Function;
  * @param type the class under which an observation has the result
  * @param interval from the end of one poll to the beginning of the next
  * @param deadline how long one poll may take
+ * @param inputs what the poll waits for, and follows
  */
 public record DeclaredPoll<S, T>(
-        Class<?> type, Function<Observed<S, T>, Duration> interval, Duration deadline, Source<S, T> source) {
+        Class<?> type,
+        Function<Observed<S, T>, Duration> interval,
+        Duration deadline,
+        Source<S, T> source,
+        List<PollInput<S, T>> inputs) {
+    public DeclaredPoll(
+            Class<?> type, Function<Observed<S, T>, Duration> interval, Duration deadline, Source<S, T> source) {
+        this(type, interval, deadline, source, List.of());
+    }
+
     /** Where the result comes from. */
     public sealed interface Source<S, T> {}
 
@@ -46,6 +57,18 @@ public record DeclaredPoll<S, T>(
     /** The listing of one kind of a system that the controller manages. */
     public record ExternalObjects<S, T, D>(SystemSettings<S, T> system, ExternalKind<D> kind, ExternalClient<D> client)
             implements Source<S, T> {}
+
+    /** A copy with one more input. */
+    public DeclaredPoll<S, T> with(PollInput<S, T> input) {
+        return new DeclaredPoll<>(type, interval, deadline, source, Declarations.plus(inputs, input));
+    }
+
+    /** Completes "waiting until"; empty if the poll is due. */
+    public Optional<String> findAwaited(Observed<S, T> seen) {
+        return inputs.stream()
+                .flatMap(input -> input.findAwaited(seen).stream())
+                .findFirst();
+    }
 
     /** Tells whether the poll reads objects of Kubernetes, which no external action changes. */
     public boolean readsObjects() {

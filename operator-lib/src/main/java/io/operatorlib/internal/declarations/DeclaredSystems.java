@@ -25,7 +25,9 @@ public final class DeclaredSystems {
         }
         var polls = new ArrayList<>(controller.polls());
         system.kinds().forEach(kind -> polls.add(toListing(system, kind)));
-        ImmutableDeclarations<S, T> complete = addHandlerAndCleanup(controller.withPolls(polls), system);
+        ImmutableDeclarations<S, T> watching =
+                system.host().map(host -> host.addWatches(controller)).orElse(controller);
+        ImmutableDeclarations<S, T> complete = addHandlerAndCleanup(watching.withPolls(polls), system);
         return system.credentials()
                 .map(secret -> new SecretNeed<S, T>(
                         system.name(),
@@ -38,7 +40,8 @@ public final class DeclaredSystems {
     private static <S, T, D> DeclaredPoll<S, T> toListing(
             SystemSettings<S, T> system, SystemSettings.KindWithClient<D> kind) {
         var listing = new DeclaredPoll.ExternalObjects<>(system, kind.kind(), kind.client());
-        return new DeclaredPoll<>(kind.kind().type(), seen -> system.interval(), system.deadline(), listing);
+        var poll = new DeclaredPoll<S, T>(kind.kind().type(), seen -> system.interval(), system.deadline(), listing);
+        return system.host().map(poll::with).orElse(poll);
     }
 
     private static Duration deadlineOf(SystemSettings<?, ?> system) {

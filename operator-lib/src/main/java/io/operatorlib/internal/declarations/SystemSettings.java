@@ -41,6 +41,8 @@ public interface SystemSettings<S, T> {
 
     Optional<Function<Resource<S, T>, String>> server();
 
+    Optional<Host<S, T>> host();
+
     /** What the author has stated about the deletion of a resource. */
     Optional<Predicate<Resource<S, T>>> keptIf();
 

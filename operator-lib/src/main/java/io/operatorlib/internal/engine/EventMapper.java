@@ -137,11 +137,17 @@ final class EventMapper<S, T> {
                 unlessImperative(watched.interest()),
                 change -> wakeWaiting(selector.kind(), change),
                 () -> servedChanged(caches, selector.kind()));
+        boolean isHost = controller.externalKinds().stream()
+                .flatMap(listing -> listing.system().host().stream())
+                .anyMatch(host -> KindRef.of(host.kind()).equals(selector.kind()));
         caches.index(
                 selector,
-                change -> watched.changed(change)
-                        .forEach(key -> objectChanged(
-                                key, selector.kind(), change, change.key() + ", which concerns it, has changed")));
+                change -> watched.changed(change).forEach(key -> {
+                    if (isHost) {
+                        state.poller.hostChanged(key);
+                    }
+                    objectChanged(key, selector.kind(), change, change.key() + ", which concerns it, has changed");
+                }));
     }
 
     private Interest unlessImperative(Interest interest) {

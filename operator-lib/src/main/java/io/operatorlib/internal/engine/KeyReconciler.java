@@ -11,6 +11,7 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.declarations.Declarations;
+import io.operatorlib.internal.declarations.DeclaredMembers;
 import io.operatorlib.internal.declarations.ImperativeReconciler;
 import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.attempt.Failure;
@@ -94,6 +95,7 @@ final class KeyReconciler<S, T> {
     private final PreservedValues preserved;
     private final HeldSecrets<S, T> heldSecrets;
     private final UndeclaredFinalizers undeclared;
+    private final Optional<DeclaredMembers> members;
     private final MissingAnswers polls;
 
     /** The polls whose answers {@code Reconciled} needs. */
@@ -123,6 +125,7 @@ final class KeyReconciler<S, T> {
                 state.repeatedWrites,
                 context.managers,
                 context.applier(controller));
+        this.members = controller.members();
         this.polls = MissingAnswers.of(controller);
         this.answers = context.settings.requiresPolls(kind) ? polls : MissingAnswers.IGNORED;
         this.undeclared = new UndeclaredFinalizers(KindRef.of(kind), context.controllers, writer);
@@ -323,7 +326,7 @@ final class KeyReconciler<S, T> {
      * <ol>
      *   <li>The last attempt has exceeded its deadline, and that is reported first.
      *   <li>The Secrets that a cleanup needs could not be kept.
-     *   <li>A listing of external objects is about to arrive.
+     *   <li>A listing of external objects, or the state of the members, is about to arrive.
      * </ol>
      */
     private void guardPlan(ReconcileAttempt attempt, Snapshot<S, T> from) throws EndedEarly {
@@ -336,7 +339,8 @@ final class KeyReconciler<S, T> {
         }
         try {
             heldSecrets.hold(attempt, from.seen());
-            if (awaitsListing(from)) {
+            if (awaitsListing(from)
+                    || members.filter(each -> each.isPending(from.seen())).isPresent()) {
                 throw new EndedEarly(new End.Delayed(LISTING_RECHECK));
             }
         } catch (StaleObservationException | LeadershipLostException e) {

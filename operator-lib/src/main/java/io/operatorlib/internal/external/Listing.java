@@ -19,12 +19,13 @@ public final class Listing extends ForwardingMap<String, Object> {
     private final Basis basis;
 
     /**
-     * What a listing was made from, beside the spec. After a change of either, the resource needs a new listing.
+     * What a listing was made from, beside the spec. After a change of any part, the resource needs a new listing.
      *
      * @param credentials others may be those of another server
+     * @param host the fingerprint of the resource in which the system runs
      * @param deletesAll that cannot be undone, so the cleanups must see what was restored or handed over just before the deletion
      */
-    public record Basis(Optional<Map<String, String>> credentials, boolean deletesAll) {}
+    public record Basis(Optional<Map<String, String>> credentials, Optional<Object> host, boolean deletesAll) {}
 
     public Listing(Map<String, ?> objects, long ended, Basis basis) {
         this.basis = basis;
@@ -34,7 +35,7 @@ public final class Listing extends ForwardingMap<String, Object> {
 
     /** A listing that a unit test supplies. */
     public Listing(Map<String, ?> objects) {
-        this(objects, 0, new Basis(Optional.empty(), false));
+        this(objects, 0, new Basis(Optional.empty(), Optional.empty(), false));
     }
 
     /** Empty if the listing is unknown. */

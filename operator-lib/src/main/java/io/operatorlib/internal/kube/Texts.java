@@ -1,5 +1,6 @@
 package io.operatorlib.internal.kube;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Texts within the limits of the API. Kubernetes counts the length of most texts in bytes of UTF-8. Pure functions. */
@@ -8,6 +9,9 @@ public final class Texts {
     private static final Pattern REASON = Pattern.compile("[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?");
 
     private static final int LONGEST_REASON = 1024;
+
+    /** So many names fit into a condition. */
+    public static final int NAMED = 5;
 
     private Texts() {}
 
@@ -39,5 +43,12 @@ public final class Texts {
             return 2;
         }
         return character < 0x10000 ? 3 : 4;
+    }
+
+    /** The first few of some names, for a condition. */
+    public static String abbreviate(List<String> names) {
+        return names.size() <= NAMED
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, NAMED)) + " and more";
     }
 }

@@ -1,29 +1,20 @@
 package io.operatorlib.internal.pods;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.internal.fields.SpecComparison;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.Texts;
 import io.operatorlib.internal.pods.Findings.Finding;
 import io.operatorlib.internal.pods.Findings.Issue;
-import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares pods and claims with their workload: pure functions. */
+/** Compares pods with their workload: pure functions. */
 final class PodChecks {
-    /** So many names fit into a condition. */
-    private static final int NAMED = 5;
-
     private static final String REVISION = "controller-revision-hash";
     private static final String HASH = "pod-template-hash";
 
@@ -90,7 +81,8 @@ final class PodChecks {
                         || Json.number(0, set, "status", "updatedReplicas") >= Json.number(0, set, "status", "replicas")
                 ? ""
                 : ". If the rollout stops, delete the pods whose label " + REVISION + " is not " + revision
-                        + ", one at a time, among " + abbreviate(podNames(set).toList());
+                        + ", one at a time, among "
+                        + Texts.abbreviate(podNames(set).toList());
     }
 
     private static boolean hasIdentity(JsonObject pod, JsonObject set) {
@@ -101,63 +93,14 @@ final class PodChecks {
                 && templates(set).stream().allMatch(template -> claims.contains(name(template) + "-" + name(pod)));
     }
 
-    /** The claims of a StatefulSet that lack something of their templates. */
-    static List<Finding> findOutdatedClaims(JsonObject set, Function<String, Optional<JsonObject>> claimOfName) {
-        var found = new ArrayList<Finding>();
-        for (JsonObject template : templates(set)) {
-            var byProblem = new TreeMap<String, List<String>>();
-            podNames(set)
-                    .map(pod -> name(template) + "-" + pod)
-                    .forEach(name -> claimOfName
-                            .apply(name)
-                            .flatMap(claim -> compare(claim, template))
-                            .ifPresent(problem -> byProblem
-                                    .computeIfAbsent(problem, any -> new ArrayList<>())
-                                    .add(name)));
-            byProblem.forEach((problem, names) ->
-                    found.add(new Finding(Issue.OUTDATED_CLAIM, "claims " + problem + ": " + abbreviate(names))));
-        }
-        return found;
-    }
-
-    private static Optional<String> compare(JsonObject claim, JsonObject template) {
-        for (String field : List.of("storageClassName", "accessModes", "volumeMode")) {
-            if (lacks(claim, template, "spec", field)) {
-                return Optional.of("lack the " + field
-                        + " of their template. Move their data to new claims, or revert the change");
-            }
-        }
-        String[] request = {"spec", "resources", "requests", "storage"};
-        BigDecimal size = SpecComparison.amount(Json.at(template, request));
-        if (SpecComparison.amount(Json.at(claim, request)).compareTo(size) < 0) {
-            return Optional.of("request less than " + Json.text(template, request) + ". Patch them to expand them");
-        }
-        JsonElement capacity = Json.at(claim, "status", "capacity", "storage");
-        if (capacity != null && SpecComparison.amount(capacity).compareTo(size) < 0) {
-            return Optional.of("have not been expanded yet. See their Events");
-        }
-        return Stream.of("labels", "annotations")
-                .filter(field -> Json.object(template, "metadata", field).keySet().stream()
-                        .anyMatch(key -> lacks(claim, template, "metadata", field, key)))
-                .findFirst()
-                .or(() ->
-                        Optional.of("volumeAttributesClassName").filter(field -> lacks(claim, template, "spec", field)))
-                .map(field -> "lack the " + field + " of their template. Patch them");
-    }
-
-    private static boolean lacks(JsonObject claim, JsonObject template, String... path) {
-        JsonElement wanted = Json.at(template, path);
-        return wanted != null && !Json.equal(wanted, Json.at(claim, path));
-    }
-
     static List<JsonObject> templates(JsonObject set) {
         return Json.objects(set, "spec", "volumeClaimTemplates");
     }
 
     /** Limited by the pods that exist, because a user may ask for any number. */
-    private static Stream<String> podNames(JsonObject set) {
+    static Stream<String> podNames(JsonObject set) {
         long first = Json.number(0, set, "spec", "ordinals", "start");
-        long count = Math.min(WorkloadProgress.replicas(set), Json.number(0, set, "status", "replicas") + NAMED);
+        long count = Math.min(WorkloadProgress.replicas(set), Json.number(0, set, "status", "replicas") + Texts.NAMED);
         return Stream.iterate(first, ordinal -> ordinal + 1).limit(count).map(ordinal -> name(set) + "-" + ordinal);
     }
 
@@ -185,12 +128,8 @@ final class PodChecks {
     private static Stream<Finding> report(
             List<JsonObject> pods, Predicate<JsonObject> test, Issue type, String problem) {
         List<String> names = pods.stream().filter(test).map(PodChecks::name).toList();
-        return names.isEmpty() ? Stream.empty() : Stream.of(new Finding(type, problem + ": " + abbreviate(names)));
-    }
-
-    private static String abbreviate(List<String> names) {
-        return names.size() <= NAMED
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, NAMED)) + " and more";
+        return names.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Finding(type, problem + ": " + Texts.abbreviate(names)));
     }
 }

@@ -31,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,7 +107,7 @@ public final class WorkloadInspector {
             }
             unannotated = true;
             again.accept(AGAIN.delay(1));
-            return new Findings(List.of(new Finding(Issue.FORMER_POD, "the pods have not been read yet")), List.of());
+            return Findings.of(List.of(new Finding(Issue.FORMER_POD, "the pods have not been read yet")));
         };
         observation.owned(Inspection.class, List.of(inspection));
     }
@@ -138,34 +137,34 @@ public final class WorkloadInspector {
             return Findings.NONE;
         }
         JsonObject workload = Codec.SHARED.encodeObject(model);
-        return new Findings(
-                access.list(workload)
-                        .map(pods -> PodChecks.findStopping(workload, pods))
-                        .orElseGet(() -> estimateStopping(kind, workload)),
-                List.of());
+        return Findings.of(access.list(workload)
+                .map(pods -> PodChecks.findStopping(workload, pods))
+                .orElseGet(() -> estimateStopping(kind, workload)));
     }
 
     private Findings inspectSet(JsonObject set, boolean complete) {
         Optional<List<JsonObject>> pods = access.list(set);
         var found = new ArrayList<>(pods.map(all -> PodChecks.findStuck(set, all))
                 .orElseGet(() -> List.of(unknownPods(PodChecks.describeUnknown(set)))));
-        if (complete && !PodChecks.templates(set).isEmpty()) {
-            String namespace = Json.key(set).namespace();
-            // by name, because a claim that a user has supplied need not have the labels
-            Function<String, Optional<JsonObject>> claims =
-                    name -> client.find(PodAccess.CLAIMS, new ResourceKey(namespace, name));
-            found.addAll(access.ifAllowed(
-                            "get", PodAccess.CLAIMS, namespace, () -> PodChecks.findOutdatedClaims(set, claims))
-                    .orElseGet(() -> List.of(new Finding(
-                            Issue.UNKNOWN_CLAIMS,
-                            "the claims of " + Json.key(set).name()
-                                    + " are not checked, because the operator may not get persistentvolumeclaims"))));
-        }
-        return new Findings(
-                found,
-                pods.orElse(List.of()).stream()
-                        .filter(pod -> HeldPods.isAdopted(pod, set))
-                        .toList());
+        List<JsonObject> held = pods.orElse(List.of()).stream()
+                .filter(pod -> HeldPods.isAdopted(pod, set))
+                .toList();
+        // only a replacement changes the templates, and the pods that it leaves may be down because their volumes are
+        // full
+        boolean mayDiffer =
+                complete || !held.isEmpty() || pods.orElse(List.of()).stream().anyMatch(pod -> isOlder(pod, set));
+        Findings claims = mayDiffer && !PodChecks.templates(set).isEmpty()
+                ? new ClaimChecks(client, access).inspect(set)
+                : Findings.NONE;
+        found.addAll(claims.all());
+        return new Findings(found, held, claims.enlargements());
+    }
+
+    /** The timestamps have one format, in which their texts have the order of the times. */
+    private static boolean isOlder(JsonObject pod, JsonObject set) {
+        return Json.text(pod, "metadata", "creationTimestamp")
+                        .compareTo(Json.text(set, "metadata", "creationTimestamp"))
+                < 0;
     }
 
     /** Uses the count of terminating pods, which older clusters lack. There, the last pods get their grace period. */

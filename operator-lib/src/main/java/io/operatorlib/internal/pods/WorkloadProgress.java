@@ -44,7 +44,8 @@ public record WorkloadProgress(State state, String message, List<String> needs) 
                 : findings.messages(Issue.STUCK_POD, Issue.FORMER_POD, Issue.SURPLUS_POD);
         var parts = new ArrayList<>(List.of(message));
         parts.addAll(pods);
-        parts.addAll(findings.messages(Issue.OUTDATED_CLAIM, Issue.UNKNOWN_PODS, Issue.UNKNOWN_CLAIMS));
+        parts.addAll(
+                findings.messages(Issue.OUTDATED_CLAIM, Issue.GROWING_CLAIM, Issue.UNKNOWN_PODS, Issue.UNKNOWN_CLAIMS));
         return new WorkloadProgress(
                 complete() && !pods.isEmpty() ? State.UNDER_WAY : state,
                 String.join("; ", parts),

@@ -39,6 +39,10 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
         return find(seen, Polled::isError, FAILED);
     }
 
+    private Optional<Failure> findFailedOrNotDue(Observed<?, ?> seen) {
+        return find(seen, polled -> polled.isError() || polled.isNotDue(), FAILED);
+    }
+
     public Optional<Failure> findPending(Observed<?, ?> seen) {
         return find(seen, Polled::isPending, PENDING);
     }
@@ -47,7 +51,7 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
      * Finds a poll without an answer among those that a function has read.
      *
      * <ol>
-     *   <li>A listing counts if it has failed. So does any other poll, unless the controller expects that.
+     *   <li>A listing counts if it has failed or is not due. So does any other poll, unless the controller expects that.
      *   <li>Otherwise a poll that is pending counts.
      *   <li>Otherwise a listing that is pending counts. Its server has fallen silent, or no plan would have been made, so it holds no more than a failure.
      * </ol>
@@ -58,10 +62,10 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
         }
         var lists = keepOnly(type -> read.contains(type) && listings.contains(type));
         var polls = keepOnly(type -> read.contains(type) && !listings.contains(type));
-        Optional<Failure> failed = polls.findFailed(seen).filter(any -> !expectsFailures);
+        Optional<Failure> failed = polls.findFailedOrNotDue(seen).filter(any -> !expectsFailures);
         Optional<Failure> pending = polls.findPending(seen);
         boolean onlyListings = failed.isEmpty() && pending.isEmpty();
-        return lists.findFailed(seen)
+        return lists.findFailedOrNotDue(seen)
                 .or(() -> failed)
                 .map(poll -> describe(poll, /* holdsAllWrites= */ false, onlyListings))
                 .or(() -> pending.map(poll -> describe(poll, !expectsFailures, onlyListings)))

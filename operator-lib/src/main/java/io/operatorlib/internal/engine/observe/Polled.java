@@ -31,6 +31,11 @@ public record Polled(ExternalState<?> state, @Nullable Cause cause) {
                 : new Polled(ExternalState.known(value), null);
     }
 
+    /** In place of a poll that lacks something. The text completes "waiting until". */
+    public static Polled notDue(String awaited) {
+        return failed("not due until " + awaited, Cause.Type.NOT_DUE);
+    }
+
     public static Polled failed(String reason, Cause.Type type) {
         return new Polled(ExternalState.unknown(reason), Cause.of(type));
     }
@@ -60,9 +65,13 @@ public record Polled(ExternalState<?> state, @Nullable Cause cause) {
         return !isKnown() && !isPending();
     }
 
-    /** Tells whether the poll has got no answer. That an object does not exist is an answer. */
+    public boolean isNotDue() {
+        return cause != null && cause.type() == Cause.Type.NOT_DUE;
+    }
+
+    /** Tells whether the source was called, and has given no answer. That an object does not exist is an answer. */
     public boolean isError() {
-        return hasFailed() && (cause == null || cause.type() != Cause.Type.NOT_FOUND);
+        return hasFailed() && !isNotDue() && (cause == null || cause.type() != Cause.Type.NOT_FOUND);
     }
 
     private List<Object> kindOfCause() {

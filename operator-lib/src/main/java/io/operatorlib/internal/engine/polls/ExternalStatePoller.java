@@ -194,6 +194,16 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         }
     }
 
+    /** Lists the objects early that a resource has in its host. */
+    public void hostChanged(ResourceKey key) {
+        long now = scheduler.nanoTime();
+        allSlots(key)
+                .filter(slot ->
+                        systems.find(slot.type()).filter(ManagedKind::isHosted).isPresent())
+                .forEach(slot -> table.inputChanged(slot, now));
+        gate.open();
+    }
+
     /** How long a reconcile should still wait for the polls after an edit. The end of each of them triggers a reconcile. */
     public Duration awaitedAfterEdit(ResourceKey key) {
         if (polls.isEmpty()) {
@@ -319,7 +329,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         return systems.find(slot.type()).isPresent();
     }
 
-    /** Sets the polling intervals for the current observation. */
+    /** Sets the polling intervals for the current observation, and starts the polls whose inputs have changed. */
     public void pace(Observed<S, T> seen) {
         if (polls.isEmpty()) {
             return;
@@ -328,9 +338,35 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         polls.forEach((type, declared) -> {
             var slot = new Slot(seen.resource().key(), type);
             table.track(slot, declared.deadline(), now); // its namespace may have been selected only now
+            if (!declared.inputs().isEmpty()
+                    && table.compareInputs(
+                            slot, fingerprintInputs(declared, seen), now + SHORTEST_INTERVAL.toNanos())) {
+                noteChange(slot, now);
+                repeatedActions.forget(slot.key()); // a restart may have undone the effect of the last one
+            }
             table.pace(slot, interval(declared, seen), now);
         });
         gate.open();
+    }
+
+    private Object fingerprintInputs(DeclaredPoll<S, T> declared, Observed<S, T> seen) {
+        try {
+            return declared.inputs().stream()
+                    .map(input -> input.fingerprint(seen))
+                    .toList();
+        } catch (RuntimeException e) {
+            return e.getClass(); // the poll meets the same exception, and reports it
+        }
+    }
+
+    /** The state of members is polled faster while it changes. */
+    private void noteChange(Slot slot, long now) {
+        if (controller
+                .members()
+                .filter(members -> members.state().equals(slot.type()))
+                .isPresent()) {
+            table.noteChange(slot, now);
+        }
     }
 
     public boolean stuck() {
@@ -471,10 +507,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             seen = observer.read(resource, outcomes.of(slot.key()), this::shown, secrets);
             poll.memory =
                     observer.estimateMemory(resource, TREES_OF_POLL); // the observation may have found more objects
-            Optional<ManagedKind<S, T, ?>> kind = systems.find(slot.type());
-            Optional<Polled> result = kind.isPresent()
-                    ? list(poll, kind.get(), seen)
-                    : Optional.of(observer.poll(declared, seen, secrets));
+            Optional<Polled> result = callIfDue(poll, seen, secrets);
             if (result.isEmpty()) {
                 return;
             }
@@ -507,6 +540,20 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
             listener.polled(controller.kind().kind() + " " + slot.key(), slot.type(), state.state(), interval);
         }
         ended(poll, state, interval);
+    }
+
+    /** Returns empty if the poll was postponed. */
+    private Optional<Polled> callIfDue(Poll poll, Observed<S, T> seen, SeenSecrets secrets) throws Exception {
+        DeclaredPoll<S, T> declared = declarationOf(poll);
+        if (!declared.inputs().isEmpty()) {
+            table.noteInputs(poll.slot, fingerprintInputs(declared, seen));
+            Optional<String> awaited = declared.findAwaited(seen);
+            if (awaited.isPresent()) {
+                return awaited.map(Polled::notDue);
+            }
+        }
+        Optional<ManagedKind<S, T, ?>> kind = systems.find(declared.type());
+        return kind.isPresent() ? list(poll, kind.get(), seen) : Optional.of(observer.poll(declared, seen, secrets));
     }
 
     /**
@@ -567,6 +614,9 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         Slot slot = poll.slot;
         long now = scheduler.nanoTime();
         var change = table.end(poll, state, interval, now);
+        if (change != ExternalStateTable.Change.NONE) {
+            noteChange(slot, now);
+        }
         if (!changeable.contains(slot.type())) {
             slots(slot.key()).forEach(other -> table.resume(other, now));
         }

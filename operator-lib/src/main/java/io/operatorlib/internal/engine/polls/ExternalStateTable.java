@@ -62,6 +62,9 @@ final class ExternalStateTable {
     /** So long after an edit, the poll after an action still belongs to that edit. */
     private static final long FOLLOW_UPS = Duration.ofSeconds(10).toNanos();
 
+    /** The interval of a slot that {@linkplain #noteChange is changing}: short for a person who waits for the next step. */
+    private static final Duration WHILE_CHANGING = Duration.ofSeconds(1);
+
     private final Map<Slot, Entry> entries = new HashMap<>();
     private final DelayQueue<Slot> due = new DelayQueue<>();
 
@@ -112,6 +115,8 @@ final class ExternalStateTable {
         private boolean refreshReports; // that poll causes a reconcile whatever it finds
         private @Nullable Long editedAt; // of the first edit that no poll has seen
         private long lastEdit; // or the beginning of the polls, or of the deletion
+        private @Nullable Object inputs; // the fingerprint that the last poll has seen
+        private @Nullable Long changedAt;
         private boolean postponed;
         private int changedInputs; // in quick succession
         private long inputChangedAt;
@@ -304,6 +309,41 @@ final class ExternalStateTable {
         pollBy(entry, slot, now + CHANGING_INPUTS.delay(entry.changedInputs).toNanos());
     }
 
+    /** Stores the fingerprint of the inputs that the poll of a slot has observed. */
+    synchronized void noteInputs(Slot slot, Object fingerprint) {
+        var entry = entries.get(slot);
+        if (entry != null) {
+            entry.inputs = fingerprint;
+        }
+    }
+
+    /** Polls a slot at that time if its last poll has observed other inputs, and tells whether it has. */
+    synchronized boolean compareInputs(Slot slot, Object fingerprint, long at) {
+        var entry = entries.get(slot);
+        if (entry == null || fingerprint.equals(entry.inputs) || (entry.inputs == null && entry.poll == null)) {
+            return false;
+        }
+        entry.ineffectiveActions = 0;
+        pollBy(entry, slot, at);
+        return true;
+    }
+
+    /** Shortens the interval of a slot to half the time since this call, because one change of its state usually leads to the next. */
+    synchronized void noteChange(Slot slot, long now) {
+        var entry = entries.get(slot);
+        if (entry != null) {
+            entry.changedAt = now;
+        }
+    }
+
+    private static long findNextPoll(Entry entry, Duration interval) {
+        long wait = interval.toNanos();
+        if (entry.changedAt != null) {
+            wait = Math.min(wait, Math.max(WHILE_CHANGING.toNanos(), (entry.ended - entry.changedAt) / 2));
+        }
+        return entry.ended + wait;
+    }
+
     /** As {@link #inputChanged}, if the last poll has failed or the one in flight fails. */
     synchronized void retryIfFailed(Slot slot, long now) {
         var entry = entries.get(slot);
@@ -363,7 +403,7 @@ final class ExternalStateTable {
         if (entry == null || entry.shown.equals(NOT_YET) || entry.shown.equals(AFTER_ACTION)) {
             return; // in flight, or due now
         }
-        long next = entry.ended + interval.toNanos();
+        long next = findNextPoll(entry, interval);
         dueUnlessInFlight(entry, slot, next - now < 0 ? now : next);
         retryEarly(entry, slot);
     }
@@ -519,7 +559,7 @@ final class ExternalStateTable {
             dueUnlessInFlight(entry, poll.slot, now);
             return Change.NONE;
         }
-        dueUnlessInFlight(entry, poll.slot, now + interval.toNanos());
+        dueUnlessInFlight(entry, poll.slot, findNextPoll(entry, interval));
         entry.began = poll.began;
         entry.polls++;
         entry.showsEffect |= entry.polls > 1 && state.equals(entry.shown) && differs(entry, state);

@@ -77,6 +77,11 @@ final class KindSteps<S, T, D> {
     /** Adds the changes of a wanted object's records that are needed before the plan runs. */
     void addRecords(Step.ApplyExternal object, Map<String, @Nullable String> changes) {
         String name = object.objectName();
+        managed.system()
+                .host()
+                .filter(host -> !remembered.containsKey(host.keyOfRecord()))
+                .ifPresent(host -> changes.put(
+                        host.keyOfRecord(), host.name().apply(from.seen().resource())));
         if (listed.containsKey(name)) {
             guard.recordListed(name, findListed(name), () -> ExternalInternals.waits(compare(object)), changes);
         } else {
@@ -132,10 +137,7 @@ final class KindSteps<S, T, D> {
                     name,
                     wanted,
                     context -> managed.write(
-                            from.seen(),
-                            Optional.empty(),
-                            context,
-                            (client, call) -> client.update(call, name, wanted)))));
+                            from.seen(), password, context, (client, call) -> client.update(call, name, wanted)))));
         }
         return ExternalInternals.describeAwaited(compare(object)).map(awaited -> object + " " + awaited);
     }

@@ -12,6 +12,7 @@ import io.operatorlib.external.ExternalInternals;
 import io.operatorlib.external.ExternalKind;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.declarations.DeclaredPoll;
+import io.operatorlib.internal.declarations.Host;
 import io.operatorlib.internal.declarations.NeededSecret;
 import io.operatorlib.internal.declarations.SystemSettings;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
@@ -122,6 +123,10 @@ public final class ManagedKind<S, T, D> {
         return pacer.untilResumed(server);
     }
 
+    public boolean isHosted() {
+        return system.host().isPresent();
+    }
+
     public boolean hasServers() {
         return system.server().isPresent();
     }
@@ -197,6 +202,10 @@ public final class ManagedKind<S, T, D> {
 
     /** Completes "waiting until"; empty if the listing is known and current. */
     Optional<String> describeUnknown(Observed<S, T> seen) {
+        Optional<String> host = system.host().flatMap(declared -> declared.findAwaited(seen));
+        if (host.isPresent()) {
+            return host;
+        }
         String awaited = "each " + kind + " can be listed: ";
         if (seen.externalState(kind.type()) instanceof ExternalState.Unknown<?> unknown) {
             String whyPending = isSilent(seen.meta().key()) && !isInLongPause(seen) ? SILENT : RunningCall.PAUSED;
@@ -216,6 +225,9 @@ public final class ManagedKind<S, T, D> {
      * @param isOverdue tells whether {@link #noteOverdue} was called for this listing
      */
     public Listing list(Observed<S, T> seen, Consumer<Duration> queued, BooleanSupplier isOverdue) throws Exception {
+        if (system.host().filter(host -> host.isGone(seen)).isPresent()) {
+            return new Listing(Map.of(), scheduler.nanoTime(), findBasis(seen));
+        }
         RunningCall call = begin(seen, Optional.empty(), system::deadline, queued);
         boolean timedOut = false;
         try {
@@ -245,6 +257,7 @@ public final class ManagedKind<S, T, D> {
         return Listing.of(seen, kind)
                 .filter(last -> last.isEmpty()
                         && basis.deletesAll()
+                        && last.basis().host().equals(basis.host())
                         && last.basis().credentials().equals(basis.credentials()))
                 .map(last -> last.withBasis(basis));
     }
@@ -310,6 +323,7 @@ public final class ManagedKind<S, T, D> {
                 findSecretName(seen)
                         .flatMap(name -> NeededSecret.find(seen, name))
                         .map(NeededSecret::values),
+                system.host().map(host -> host.fingerprint(seen)),
                 seen.deleting() && !system.kept().test(seen.resource()));
     }
 
@@ -332,7 +346,16 @@ public final class ManagedKind<S, T, D> {
                         .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
         password.ifPresent(value -> observer.secretsSeenBy(seen.meta().key()).addPassword(value));
         var call = new RunningCall(
-                owner, seen.spec(), credentials, password, pacer, scheduler, findServer(seen), remaining, queued);
+                owner,
+                seen,
+                system.host().map(Host::kind),
+                credentials,
+                password,
+                pacer,
+                scheduler,
+                findServer(seen),
+                remaining,
+                queued);
         call.awaitTurn();
         return call;
     }

@@ -75,7 +75,7 @@ public final class ManagedSystems<S, T> {
         return kind.isSilent(seen.meta().key()) && findNeeded(seen).anyMatch(kind::equals);
     }
 
-    /** Tells whether a listing is from before a change of the credentials, or from before the deletion of the resource. */
+    /** Tells whether a listing is from before a change of the credentials or the host, or from before the deletion of the resource. */
     public boolean haveOutdatedListing(Observed<S, T> seen) {
         return !kinds.isEmpty() && findRead(seen).anyMatch(kind -> kind.hasOutdatedListing(seen));
     }
@@ -155,9 +155,15 @@ public final class ManagedSystems<S, T> {
                 .anyMatch(each -> each.selection().seenAs().equals(V1Secret.class));
         boolean owns =
                 controller.owned().stream().anyMatch(each -> each.seenAs().equals(V1Secret.class));
+        if (!owns && !watches) {
+            throw new IllegalArgumentException(
+                    "applyWithPassword needs its Secret, but the controller of " + controller.kind()
+                            + " sees none: add .referencesLocal(V1Secret.class, ...) for a Secret of the user, or"
+                            + " .owns(V1Secret.class) for one that the plan generates");
+        }
         var secrets = new ArrayList<V1Secret>();
-        if (owns || !watches) {
-            secrets.addAll(seen.owned(V1Secret.class)); // without either, this throws with the advice
+        if (owns) {
+            secrets.addAll(seen.owned(V1Secret.class));
         }
         if (watches) {
             secrets.addAll(seen.watched(V1Secret.class));

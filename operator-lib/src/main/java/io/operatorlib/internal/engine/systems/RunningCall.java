@@ -1,7 +1,12 @@
 package io.operatorlib.internal.engine.systems;
 
 import com.google.common.base.Throwables;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.ActionRejectedException;
+import io.operatorlib.CustomObject;
+import io.operatorlib.Kind;
+import io.operatorlib.Meta;
+import io.operatorlib.Observed;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.RetryAfterException;
 import io.operatorlib.internal.declarations.NeededSecret;
@@ -10,6 +15,7 @@ import io.operatorlib.leader.LeadershipLostException;
 import io.operatorlib.spi.Scheduler;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -23,7 +29,8 @@ final class RunningCall implements ExternalCall {
     private static final String MISSING = "CredentialsMissing";
 
     private final String owner;
-    private final Object spec;
+    private final Observed<?, ?> seen;
+    private final Optional<Kind<?, ?>> hosts;
     private final Optional<NeededSecret> credentials;
     private final Optional<String> password;
     private final CallPacer pacer;
@@ -38,7 +45,8 @@ final class RunningCall implements ExternalCall {
     /** @param remaining throws if no request may begin */
     RunningCall(
             String owner,
-            Object spec,
+            Observed<?, ?> seen,
+            Optional<Kind<?, ?>> hosts,
             Optional<NeededSecret> credentials,
             Optional<String> password,
             CallPacer pacer,
@@ -48,7 +56,8 @@ final class RunningCall implements ExternalCall {
             Consumer<Duration> queued) {
         this.queued = queued;
         this.owner = owner;
-        this.spec = spec;
+        this.seen = seen;
+        this.hosts = hosts;
         this.credentials = credentials;
         this.password = password;
         this.pacer = pacer;
@@ -64,7 +73,31 @@ final class RunningCall implements ExternalCall {
 
     @Override
     public <S> S spec(Class<S> type) {
-        return type.cast(spec);
+        return type.cast(seen.spec());
+    }
+
+    @Override
+    public Meta meta() {
+        return seen.meta();
+    }
+
+    @Override
+    public <H, U> CustomObject<H, U> host(Kind<H, U> kind) {
+        if (!requireHosts().equals(kind)) {
+            throw new IllegalStateException("the system is hosted by " + requireHosts() + ", not by " + kind);
+        }
+        return seen.watched(kind).get(0);
+    }
+
+    @Override
+    public List<V1Pod> hostPods() {
+        var unused = requireHosts();
+        return seen.watched(V1Pod.class);
+    }
+
+    private Kind<?, ?> requireHosts() {
+        return hosts.orElseThrow(
+                () -> new IllegalStateException("the system has no host: add ExternalSystem.hostedBy(...)"));
     }
 
     @Override
@@ -99,7 +132,7 @@ final class RunningCall implements ExternalCall {
     @Override
     public String password() {
         return password.orElseThrow(() -> new IllegalStateException(
-                "only create and setPassword have a password, and only with Plan.applyWithPassword"));
+                "only create, update and setPassword have a password, and only with Plan.applyWithPassword"));
     }
 
     @Override

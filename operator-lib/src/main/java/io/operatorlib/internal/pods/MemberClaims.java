@@ -1,0 +1,94 @@
+package io.operatorlib.internal.pods;
+
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The claims of a StatefulSet by the ordinals of their members, and the mark on those of a member that has left. */
+record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
+    /** The annotation. It is stored, so it must be the same in every release. */
+    static final String MARK = "operatorlib.io/former-member";
+
+    private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
+
+    /** A StatefulSet names a claim after its template, itself and the ordinal. */
+    static MemberClaims of(V1StatefulSet set, List<V1PersistentVolumeClaim> claims) {
+        var found = ImmutableListMultimap.<Integer, V1PersistentVolumeClaim>builder()
+                .orderKeysBy(Comparator.naturalOrder());
+        for (V1PersistentVolumeClaim template : Optional.ofNullable(set.getSpec())
+                .map(V1StatefulSetSpec::getVolumeClaimTemplates)
+                .orElse(List.of())) {
+            String prefix = name(template) + "-" + name(set);
+            claims.forEach(claim -> findOrdinal(prefix, claim).ifPresent(ordinal -> found.put(ordinal, claim)));
+        }
+        return new MemberClaims(found.build());
+    }
+
+    /** The number that follows a prefix and a hyphen in the name of a pod or a claim. */
+    static Optional<Integer> findOrdinal(String prefix, KubernetesObject object) {
+        return Optional.of(name(object))
+                .filter(name -> name.startsWith(prefix + "-"))
+                .map(name -> name.substring(prefix.length() + 1))
+                .filter(ORDINAL.asMatchPredicate())
+                .map(Integer::valueOf);
+    }
+
+    static String name(KubernetesObject object) {
+        return Objects.toString(object.getMetadata().getName());
+    }
+
+    static boolean isMarked(V1PersistentVolumeClaim claim) {
+        Map<String, String> annotations = claim.getMetadata().getAnnotations();
+        return annotations != null && annotations.containsKey(MARK);
+    }
+
+    static boolean isDeleting(KubernetesObject object) {
+        return object.getMetadata().getDeletionTimestamp() != null;
+    }
+
+    /** Tells whether a claim may hold data that the application needs. */
+    static boolean isCurrent(V1PersistentVolumeClaim claim) {
+        return !isMarked(claim) && !isDeleting(claim);
+    }
+
+    /** The merge patch that sets or removes the mark. */
+    static Map<String, ?> toPatch(boolean marked) {
+        var annotation = new HashMap<String, @Nullable String>();
+        annotation.put(MARK, marked ? "true" : null);
+        return Map.of("metadata", Map.of("annotations", annotation));
+    }
+
+    boolean has(int ordinal, Predicate<V1PersistentVolumeClaim> test) {
+        return byOrdinal.get(ordinal).stream().anyMatch(test);
+    }
+
+    /** In the order of the ordinals. */
+    List<V1PersistentVolumeClaim> find(IntPredicate ordinals, Predicate<V1PersistentVolumeClaim> test) {
+        return byOrdinal.entries().stream()
+                .filter(entry -> ordinals.test(entry.getKey()) && test.test(entry.getValue()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** The least size that gives a pod to each current claim below a limit. */
+    int sizeForCurrent(int limit) {
+        return byOrdinal.keySet().stream()
+                .filter(ordinal -> ordinal < limit && has(ordinal, MemberClaims::isCurrent))
+                .mapToInt(ordinal -> ordinal + 1)
+                .max()
+                .orElse(0);
+    }
+}

@@ -49,6 +49,9 @@ public final class Sim implements AutoCloseable {
     private final SimProcesses processes;
     private Supplier<String> description = () -> "";
 
+    /** The cluster whose pods {@link SimulatedMembers} follow. */
+    Optional<SimCluster> firstCluster = Optional.empty();
+
     /** Lines about a mistake that the cluster has seen, which come first when an awaited condition stays false. */
     Supplier<String> knownCause = () -> "";
 

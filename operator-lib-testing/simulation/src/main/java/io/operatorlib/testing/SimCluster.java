@@ -122,6 +122,7 @@ public final class SimCluster {
                 mutations.add(request);
             }
         });
+        sim.firstCluster = sim.firstCluster.or(() -> Optional.of(this));
         server.observe(request -> {
             if (request.made()) {
                 count(request);
@@ -512,6 +513,22 @@ public final class SimCluster {
             }
             return Optional.of(ObjectCodec.decode(Codec.SHARED, selection, object(readFilter.apply(reply.text()))));
         }
+    }
+
+    /** The custom resources of a kind in all namespaces, ordered by namespace and name. */
+    public <O extends KubernetesObject> List<O> list(ObjectKind<O> kind) {
+        return readAll(Selection.of(kind));
+    }
+
+    /** The objects of a built-in kind in all namespaces, ordered by namespace and name. */
+    public <O extends KubernetesObject> List<O> list(Class<O> type) {
+        return readAll(Selection.of(type));
+    }
+
+    private <O extends KubernetesObject> List<O> readAll(Selection<O, O> selection) {
+        return list(KindRef.of(selection).collection("")).stream()
+                .map(json -> ObjectCodec.decode(Codec.SHARED, selection, json))
+                .toList();
     }
 
     /** The objects of a collection, ordered by name; none if the server does not know the kind. */

@@ -13,6 +13,7 @@ import io.operatorlib.testing.internal.api.WatchEventLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -114,6 +115,26 @@ public final class SimPorts {
             kernel.external().recordWrite(what, body);
         }
         return effects.performExternal(process, what, body, noReply);
+    }
+
+    /**
+     * Puts a stand-in behind the simulated network, so that each method of a client's interface becomes a {@link #call} or an {@link #effect}.
+     *
+     * <pre>{@code
+     * SimCluster.running(sim, ports -> ValkeyOperator.operator(ports.proxy(Valkey.class, standIn, "ring", "findAccount")))
+     * }</pre>
+     *
+     * <p>An outage or a lost reply is an {@code IOException} if the method declares one, and otherwise an {@code UncheckedIOException}. What the stand-in
+     * throws reaches the caller unchanged.
+     *
+     * <p>Checks compare calls by their names, which consist of the method and the {@code toString} of its arguments, except for a {@code Duration}. So
+     * pass a generated password inside a record whose {@code toString} leaves it out.
+     *
+     * @param reads the names of the methods that change nothing
+     * @throws IllegalArgumentException if the interface lacks one of those methods
+     */
+    public <C> C proxy(Class<C> type, C standIn, String... reads) {
+        return ProxiedClient.create(this, type, standIn, Set.of(reads));
     }
 
     private RuntimeException refuse(String what, Supplier<? extends RuntimeException> noReply) {

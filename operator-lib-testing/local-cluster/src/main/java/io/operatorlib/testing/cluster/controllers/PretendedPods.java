@@ -50,10 +50,11 @@ final class PretendedPods {
                                 .reason(fails ? "Error" : "Completed")
                                 .startedAt(time)
                                 .finishedAt(time));
-        int address = Math.floorMod(seen.meta().name().hashCode(), 1 << 16);
+        // from the namespace too, because a stand-in finds its member by the address
+        int address = Math.floorMod(seen.meta().key().toString().hashCode(), 1 << 24);
         var status = new V1PodStatus()
                 .phase(runs ? "Running" : fails ? "Failed" : "Succeeded")
-                .podIP("10.244." + (address >> 8) + "." + (address & 0xff))
+                .podIP("10." + (address >> 16) + "." + ((address >> 8) & 0xff) + "." + (address & 0xff))
                 .containerStatuses(seen.spec().getContainers().stream()
                         .map(container -> new V1ContainerStatus()
                                 .name(container.getName())

@@ -64,6 +64,7 @@ public final class Stage {
     public final ScenarioSteps scenario;
     public final NeighbourApi api;
     public final History history;
+    private final RetainedClaims retained;
     private final Deque<History.Change> lastChanges = new ArrayDeque<>();
     private final Map<ObjectKey, Integer> refusals = new TreeMap<>();
     private Duration lastChangeAt = Duration.ZERO;
@@ -81,6 +82,7 @@ public final class Stage {
         this.scenario = scenario;
         this.api = new NeighbourApi(sim, cluster);
         this.history = new History(cluster, api);
+        this.retained = new RetainedClaims(sim, api, history);
         SimInternals.filterReads(cluster, Marks::removedFrom);
         history.listen(new WriteChecks(sim, history, this::violated)::check);
         history.listen(this::record);
@@ -239,6 +241,9 @@ public final class Stage {
         do {
             awaitRest(SETTLED);
             problem = check.get();
+            if (problem.isPresent()) {
+                retained.deleteAwaited();
+            }
         } while (problem.isPresent() && sim.elapsed().compareTo(end) < 0);
         requireNo(problem);
     }
@@ -404,10 +409,13 @@ public final class Stage {
     /** Deletes resources, and waits until they are gone. */
     public void delete(List<ObjectKey> resources, String propagation) {
         beginDeletion(resources, propagation);
-        sim.eventually(
-                scenario.convergence(),
-                "the deletion of " + resources + " ends",
-                () -> resources.stream().allMatch(id -> history.get(id).isEmpty()));
+        do {
+            sim.eventually(
+                    scenario.convergence(),
+                    "the deletion of " + resources + " ends",
+                    () -> resources.stream().allMatch(id -> history.get(id).isEmpty())
+                            || !retained.findAwaited().isEmpty());
+        } while (retained.deleteAwaited());
     }
 
     /** Requires that objects are gone after a deletion. Claims may stay, because retaining data is a usual choice. */
@@ -432,7 +440,8 @@ public final class Stage {
         return Json.at(first, "metadata", "annotations", FieldTakeover.GENERATED_KEYS) != null
                 && History.owners(first).findAny().isEmpty()
                 && history.created().stream()
-                        .anyMatch(other -> other.isClaim() && history.get(other).isPresent());
+                        .anyMatch(other ->
+                                other.isClaim() && (history.get(other).isPresent() || retained.wasDeleted(other)));
     }
 
     private String whyLeft(String uid, JsonObject object) {

@@ -71,6 +71,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.12.10</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
+    <jedis.version>8.0.2</jedis.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <picocli.version>4.7.7</picocli.version>
     <quarkus.version>3.33.2</quarkus.version>

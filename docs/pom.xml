@@ -36,7 +36,12 @@
       <artifactId>postgresql</artifactId>
       <version>${pgjdbc.version}</version>
     </dependency>
-    <!-- the driver's annotations, without which javac warns -->
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>${jedis.version}</version>
+    </dependency>
+    <!-- the annotations of PostgreSQL's driver, without which javac warns -->
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
@@ -174,7 +179,8 @@
           <configuration>
             <excludes>
               <exclude>**/*$*</exclude>
-              <!-- Users copy it, so it cannot be @Slow. It runs nightly and by name; the slow tests have WikiSampledChecksTest. -->
+              <!-- Users copy these, so they cannot be @Slow. They run nightly and by name; the slow tests have a *SampledChecksTest of each. -->
+              <exclude>**/ValkeyChaosTest.java</exclude>
               <exclude>**/WikiChaosTest.java</exclude>
             </excludes>
           </configuration>
@@ -209,7 +215,8 @@
               <configuration>
                 <excludes combine.self="override">
                   <exclude>**/*$*</exclude>
-                  <!-- WikiChaosTest makes the same runs here -->
+                  <!-- the two chaos tests make the same runs here -->
+                  <exclude>**/ValkeySampledChecksTest.java</exclude>
                   <exclude>**/WikiSampledChecksTest.java</exclude>
                 </excludes>
               </configuration>

@@ -119,6 +119,12 @@ public final class Programs {
         return find("Redis", "programs/conda-program", "redis-server").get(0);
     }
 
+    /** The program valkey-server of the minor version 9.0 or 9.1. */
+    public static Path valkey(String minor) {
+        return find("Valkey " + minor, "programs/conda-program", "valkey-" + minor)
+                .get(0);
+    }
+
     /** The first of these programs that is on the {@code PATH}. */
     public static Path onPath(String... names) {
         Optional<Path> program = Stream.of(names)

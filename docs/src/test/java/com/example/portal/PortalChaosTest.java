@@ -34,7 +34,6 @@ class PortalChaosTest {
                 .exempt("ignoredFields", "spec.monitoring.interval", "monitoring is off");
     }
 
-    // region portal-chaos
     @TestFactory
     Stream<DynamicTest> aPortalConvergesWithOnePassword() {
         var scenario = withPortal("portal")
@@ -46,7 +45,6 @@ class PortalChaosTest {
         var lostService = Fault.deletion(World::cluster, "/api/v1/namespaces/default/services");
         return Checks.tests(scenario.fault(lostService), SAMPLE);
     }
-    // endregion
 
     private static boolean portalIsAsDesired(World world) {
         var tls = new V1Secret();

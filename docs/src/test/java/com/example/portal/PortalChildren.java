@@ -50,7 +50,6 @@ record PortalChildren(Observed<?, ?> seen, String name, PortalSpec spec) {
         return Resources.headlessService(meta("-discovery"), labels(), Map.of("cluster", 7800));
     }
 
-    // region portal-stateful-set
     V1StatefulSet statefulSet() {
         var container = new V1Container()
                 .name("portal")
@@ -73,7 +72,6 @@ record PortalChildren(Observed<?, ?> seen, String name, PortalSpec spec) {
         requireNonNull(set.getSpec()).serviceName(name + "-discovery").podManagementPolicy("Parallel");
         return set;
     }
-    // endregion
 
     /** A Route where the cluster has that kind, as OpenShift does, and otherwise an Ingress. */
     KubernetesObject ingress() {

@@ -12,7 +12,6 @@ public final class PortalOperator {
     static final String NAME = "portal-operator";
     static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
-    // region portal-operator
     static Operator operator(Tenants tenants) {
         return Operator.named(NAME)
                 .crd(PortalApi.PORTAL_CRD.release("1.0.0"))
@@ -31,7 +30,6 @@ public final class PortalOperator {
     public static void main(String[] args) {
         production().run(args);
     }
-    // endregion
 
     /** The API server sends the operator only its own objects. */
     static Selection<?, ?> managed(Class<? extends KubernetesObject> type) {

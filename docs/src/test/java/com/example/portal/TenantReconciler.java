@@ -86,16 +86,13 @@ final class TenantReconciler {
                 : importUsers(seen, source);
     }
 
-    // region portal-import
     private static Plan<TenantStatus> importUsers(Observed<TenantSpec, ?> seen, String source) {
         String image = seen.watched(PORTAL).get(0).spec().image();
         var job = Rollout.of(seen, job(seen, image, source)).oncePer(source);
         Plan<TenantStatus> plan = job.complete() ? Plan.of(new TenantStatus(source)) : Plan.withoutStatus();
         return plan.apply(job).condition(job.readyCondition());
     }
-    // endregion
 
-    // region portal-cleanup
     static Plan<TenantStatus> remove(Observed<TenantSpec, TenantStatus> seen) {
         if (seen.watched(PORTAL).isEmpty()) {
             return Plan.withoutStatus(); // the tenant has gone with its Portal
@@ -104,7 +101,6 @@ final class TenantReconciler {
                 .waitUntil(isPortalReady(seen), "the Portal has a ready instance, or is deleted")
                 .run(new Change.Remove());
     }
-    // endregion
 
     private static boolean isPortalReady(Observed<?, ?> seen) {
         var status = seen.watched(PORTAL).stream().findFirst().map(CustomObject::status);

@@ -38,7 +38,6 @@ final class PortalReconciler {
         return secret == null ? Set.of() : Set.of(secret);
     }
 
-    // region portal-reconcile
     static Plan<PortalStatus> reconcile(Observed<PortalSpec, PortalStatus> seen) {
         if ("true".equals(seen.meta().annotations().get(PortalApi.GROUP + "/pause"))) {
             return Plan.withoutStatus();
@@ -82,7 +81,6 @@ final class PortalReconciler {
                 .condition(Condition.ready(false, reason, message))
                 .warningEvent(reason, message);
     }
-    // endregion
 
     private static Plan<PortalStatus> monitor(Plan<PortalStatus> plan, PortalChildren children) {
         boolean enabled = children.spec().monitoring().enabled();

@@ -1,0 +1,3 @@
+/** The example of a clustered application with users: a sharded Valkey. */
+@org.jspecify.annotations.NullMarked
+package com.example.valkey;

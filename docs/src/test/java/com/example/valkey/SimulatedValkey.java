@@ -1,0 +1,94 @@
+package com.example.valkey;
+
+import io.operatorlib.testing.Sim;
+import io.operatorlib.testing.SimulatedMembers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Valkey's own logic, for a simulation. A member's slots stand for its keys. */
+final class SimulatedValkey implements Valkey {
+    // region valkey-stand-in
+    static final class Disk {
+        /** The slots of all members, which those that have joined share. Null until this one has joined. */
+        Map<Integer, Integer> ring;
+
+        int slots;
+    }
+
+    record Account(String keyPrefix, String password) {}
+
+    final SimulatedMembers<Disk, Map<String, Account>> members;
+    boolean hasBegun;
+
+    SimulatedValkey(Sim sim) {
+        members = SimulatedMembers.of(sim, Disk::new, HashMap::new);
+    }
+
+    @Override
+    public Ring ring(Servers servers) throws IOException {
+        var slots = new TreeMap<Integer, Integer>();
+        var joined = new TreeSet<Integer>();
+        for (Server server : servers.ready().values()) {
+            var member = members.reach(server.address());
+            if (member.disk().ring != null) {
+                slots.putAll(member.disk().ring);
+                joined.add(member.ordinal());
+            }
+        }
+        if (slots.isEmpty() && (servers.someSilent() || !servers.ready().containsKey(0))) {
+            throw new IOException("no member that answers knows the slots");
+        }
+        return new Ring(slots, joined);
+    }
+
+    @Override
+    public void putAccount(Server server, Login login, String keyPrefix, Duration timeout) throws IOException {
+        members.reach(server.address()).memory().put(login.name(), new Account(keyPrefix, login.password()));
+    }
+    // endregion
+
+    @Override
+    public Optional<String> findAccount(Server server, String name) throws IOException {
+        return Optional.ofNullable(members.reach(server.address()).memory().get(name))
+                .map(Account::keyPrefix);
+    }
+
+    @Override
+    public void deleteAccount(Server server, String name, Duration timeout) throws IOException {
+        members.reach(server.address()).memory().remove(name);
+    }
+
+    @Override
+    public void change(Servers servers, Change change, Duration timeout) throws IOException {
+        Map<Integer, Integer> ring = new TreeMap<>();
+        for (int member : ring(servers).joined()) {
+            ring = disk(servers, member).ring;
+        }
+        if (change instanceof Change.Join join && disk(servers, join.member()).ring == null) {
+            disk(servers, join.member()).ring = ring;
+            add(servers, join.member(), ring.isEmpty() ? Ring.SLOTS : 0);
+            hasBegun = true;
+        } else if (change instanceof Change.Move move && disk(servers, move.to()).ring != null) {
+            int count = Math.min(move.slots(), disk(servers, move.from()).slots);
+            add(servers, move.from(), -count);
+            add(servers, move.to(), count);
+        } else if (change instanceof Change.Remove remove && ring.remove(remove.member(), 0)) {
+            disk(servers, remove.member()).ring = null;
+        }
+    }
+
+    private void add(Servers servers, int member, int slots) throws IOException {
+        Disk disk = disk(servers, member);
+        disk.slots += slots;
+        disk.ring.put(member, disk.slots);
+    }
+
+    private Disk disk(Servers servers, int member) throws IOException {
+        return members.reach(servers.get(member).address()).disk();
+    }
+}

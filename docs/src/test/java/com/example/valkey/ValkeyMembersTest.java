@@ -1,0 +1,123 @@
+package com.example.valkey;
+
+import static com.example.valkey.Shop.SOON;
+import static com.example.valkey.ValkeyOperator.CLUSTER;
+import static com.example.valkey.ValkeyOperator.USER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.example.valkey.ValkeyOperator.ClusterSpec;
+import com.example.valkey.ValkeyOperator.UserSpec;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@link io.operatorlib.Members} promises, with the whole engine. Each test also demands that no key is lost. */
+class ValkeyMembersTest {
+    private static final String SET = "/apis/apps/v1/namespaces/default/statefulsets/shop-valkey";
+
+    private final Shop shop = new Shop();
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+
+    @Test
+    void theSizeIsHeldWhileValkeyDoesNotAnswer() {
+        shop.open(3).namesFail = true;
+        shop.resize(1);
+        shop.sim.pass(Duration.ofHours(1));
+
+        assertThat(shop.replicas()).isEqualTo(3);
+        assertThat(shop.message(CLUSTER, "shop", "Ready")).contains("the number of members stays 3", "shop-valkey");
+
+        shop.namesFail = false;
+        shop.awaitReady();
+        assertThat(shop.claims()).containsExactly("data-shop-valkey-0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5, 8, 11, 14, 17})
+    void aScaleDownCanBeTakenBackAfterSomeEffects(int effects) {
+        shop.open(3);
+        int before = shop.sim.effects().size();
+        shop.resize(1);
+        shop.sim.eventually(
+                SOON, "the scale-down is under way", () -> shop.sim.effects().size() >= before + effects);
+
+        shop.resize(3);
+        shop.awaitReady();
+
+        assertThat(shop.valkey.members.disks("shop-valkey").values()).hasSize(3).allMatch(disk -> disk.slots > 5000);
+        assertThat(shop.cluster.list(V1PersistentVolumeClaim.class).toString())
+                .doesNotContain("former-member: ", "former-member=");
+    }
+
+    @Test
+    void aStatefulSetThatIsDeletedBeforeTheDrainReturnsWithAllMembers() {
+        shop.open(3).namesFail = true;
+        shop.resize(1);
+        shop.cluster.delete(V1StatefulSet.class, "shop-valkey");
+        shop.sim.pass(SOON);
+        assertThat(shop.replicas()).isEqualTo(3);
+
+        shop.namesFail = false;
+        shop.awaitReady();
+        assertThat(shop.replicas()).isEqualTo(1);
+    }
+
+    @Test
+    void aScaleDownOfTheStatefulSetByHandIsUndone() {
+        shop.open(3);
+        shop.cluster.patch(SET, "{\"spec\": {\"replicas\": 0}}");
+        shop.sim.pass(SOON);
+
+        assertThat(shop.replicas()).isEqualTo(3);
+        assertThat(shop.cluster.isReady(CLUSTER, "shop")).isTrue();
+    }
+
+    @Test
+    void aLargerSizeReachesEachClaimAndASmallerOneIsReported() {
+        shop.open(2).cluster.edit(CLUSTER, "shop", spec -> new ClusterSpec(2, spec.image(), "2Gi"));
+        shop.sim.pass(SOON);
+        assertThat(shop.cluster.list(V1PersistentVolumeClaim.class))
+                .extracting(
+                        claim -> claim.getStatus().getCapacity().get("storage").toSuffixedString())
+                .containsExactly("2Gi", "2Gi");
+        assertThat(shop.message(CLUSTER, "shop", "WorkloadsUpToDate")).isEmpty();
+
+        shop.cluster.edit(CLUSTER, "shop", spec -> new ClusterSpec(2, spec.image(), "1Gi"));
+        shop.sim.pass(SOON);
+        assertThat(shop.message(CLUSTER, "shop", "WorkloadsUpToDate"))
+                .contains("request 2Gi, and cannot shrink to 1Gi");
+    }
+
+    @Test
+    void aPollThatIsNotDueCallsNothingAndFailsNothing() {
+        shop.createCluster(1);
+        shop.sim.pass(Duration.ofSeconds(1));
+
+        assertThat(shop.replicas()).isEqualTo(1);
+        assertThat(shop.calls).isZero();
+        assertThat(shop.message(CLUSTER, "shop", "Reconciled")).doesNotContain("Poll");
+        shop.sim.eventually(Duration.ofSeconds(5), "the cluster is ready", () -> shop.cluster.isReady(CLUSTER, "shop"));
+    }
+
+    @Test
+    void theLongestNameWorks() {
+        String name = "a.".repeat(120) + "b";
+        shop.cluster.create(CLUSTER, name, new ClusterSpec(2, "valkey:1", "1Gi"));
+        shop.cluster.create(USER, "c".repeat(253), new UserSpec(name, "cart:"));
+
+        shop.sim.eventually(
+                SOON,
+                "both are ready",
+                () -> shop.cluster.isReady(CLUSTER, name) && shop.cluster.isReady(USER, "c".repeat(253)));
+        assertThat(shop.cluster.list(V1StatefulSet.class).get(0).getMetadata().getName())
+                .hasSize(52);
+    }
+}

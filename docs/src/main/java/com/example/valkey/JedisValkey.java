@@ -164,7 +164,7 @@ final class JedisValkey implements Valkey {
     @Override
     public Optional<String> findAccount(Server server, String name) throws IOException {
         return call(server, READ, jedis -> Optional.ofNullable(jedis.aclGetUser(name)))
-                .map(user -> String.join(" ", user.getKeys()).replaceAll("^~|\\*$", ""));
+                .map(user -> user.getKeys().replaceAll("^~|\\*$", ""));
     }
 
     @Override

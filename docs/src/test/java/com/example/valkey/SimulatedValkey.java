@@ -14,8 +14,8 @@ import java.util.TreeSet;
 final class SimulatedValkey implements Valkey {
     // region valkey-stand-in
     static final class Disk {
-        /** The slots of all members, which those that have joined share. Null until this one has joined. */
-        Map<Integer, Integer> ring;
+        /** The slots of all members, which those that have joined share. Empty until this one has joined. */
+        Map<Integer, Integer> ring = Map.of();
 
         int slots;
     }
@@ -35,7 +35,7 @@ final class SimulatedValkey implements Valkey {
         var joined = new TreeSet<Integer>();
         for (Server server : servers.ready().values()) {
             var member = members.reach(server.address());
-            if (member.disk().ring != null) {
+            if (!member.disk().ring.isEmpty()) {
                 slots.putAll(member.disk().ring);
                 joined.add(member.ordinal());
             }
@@ -69,16 +69,17 @@ final class SimulatedValkey implements Valkey {
         for (int member : ring(servers).joined()) {
             ring = disk(servers, member).ring;
         }
-        if (change instanceof Change.Join join && disk(servers, join.member()).ring == null) {
+        if (change instanceof Change.Join join
+                && disk(servers, join.member()).ring.isEmpty()) {
             disk(servers, join.member()).ring = ring;
             add(servers, join.member(), ring.isEmpty() ? Ring.SLOTS : 0);
             hasBegun = true;
-        } else if (change instanceof Change.Move move && disk(servers, move.to()).ring != null) {
+        } else if (change instanceof Change.Move move && ring.containsKey(move.to())) {
             int count = Math.min(move.slots(), disk(servers, move.from()).slots);
             add(servers, move.from(), -count);
             add(servers, move.to(), count);
         } else if (change instanceof Change.Remove remove && ring.remove(remove.member(), 0)) {
-            disk(servers, remove.member()).ring = null;
+            disk(servers, remove.member()).ring = Map.of();
         }
     }
 

@@ -41,6 +41,7 @@ import testsupport.Programs;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init") // begin sets the fields
 abstract class ValkeyContract {
     private static final String CLUSTER =
             "{apiVersion: example.com/v1, kind: ValkeyCluster, metadata: {name: shop}, spec: {size: %d, image: 'valkey:%s', storage: %s}}";

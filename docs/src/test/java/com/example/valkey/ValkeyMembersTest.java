@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.valkey.ValkeyOperator.ClusterSpec;
 import com.example.valkey.ValkeyOperator.UserSpec;
+import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import java.time.Duration;
@@ -85,9 +86,8 @@ class ValkeyMembersTest {
         shop.open(2).cluster.edit(CLUSTER, "shop", spec -> new ClusterSpec(2, spec.image(), "2Gi"));
         shop.sim.pass(SOON);
         assertThat(shop.cluster.list(V1PersistentVolumeClaim.class))
-                .extracting(
-                        claim -> claim.getStatus().getCapacity().get("storage").toSuffixedString())
-                .containsExactly("2Gi", "2Gi");
+                .extracting(claim -> claim.getStatus().getCapacity().get("storage"))
+                .containsExactly(Quantity.fromString("2Gi"), Quantity.fromString("2Gi"));
         assertThat(shop.message(CLUSTER, "shop", "WorkloadsUpToDate")).isEmpty();
 
         shop.cluster.edit(CLUSTER, "shop", spec -> new ClusterSpec(2, spec.image(), "1Gi"));

@@ -285,7 +285,8 @@ public final class Controller<S, T> {
      *
      * <p>Meanwhile the state is unknown, with the cause {@link ExternalState.Cause.Type#NOT_DUE}. That is no failure, so it causes no warning and leaves
      * {@code Reconciled} alone, and the plan can create what is missing. But it is no answer either: a plan that has read the state
-     * {@linkplain Observed#externalState prunes nothing}, and such a cleanup keeps its finalizer.
+     * {@linkplain Observed#externalState prunes nothing}, and such a cleanup keeps its finalizer. With
+     * {@link ControllerOptions#expectsFailedPolls}, it counts as an answer, as a failure does.
      *
      * @param due a pure function
      * @param what completes the state's reason, "not due until …"

@@ -1,6 +1,7 @@
 package io.operatorlib;
 
 import io.kubernetes.client.openapi.models.V1LabelSelector;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetOrdinals;
@@ -34,10 +35,12 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>It never lowers the StatefulSet below such a member. It drains the highest one first, until your answer no longer names it.
+ *   <li>It believes that a member has left only while the member's pod is ready, unless that member has never been named. For one that is lost for
+ *       good, a user deletes its claims.
  *   <li>It holds the size while the answer is unknown. If the StatefulSet is deleted, the claims tell the size.
  *   <li>It starts no new member on the claim of a former one, unless you call {@link #reusingClaims}.
  *   <li>It polls once a pod runs, and again when a pod changes. After each change it polls every second, and slows down to your interval.
- *   <li>It does not call your reconciler while the poll is {@linkplain ExternalState.Unknown#pending pending}, as after an action.
+ *   <li>It does not call your reconciler while the poll is {@linkplain ExternalState.Unknown#pending pending}, as after an action, or while its answer is older than a change of the pods.
  * </ul>
  *
  * @param <E> the polled state of the application
@@ -57,9 +60,10 @@ public final class Members<E> {
      * Members whose claims stay after they have left. A later scale-up waits until a user has deleted those claims, or has removed their annotation
      * {@code operatorlib.io/former-member}.
      *
-     * @param label the key of the label by which the library finds the pods and claims of a resource, such as {@code example.com/cluster}. Keep it in later releases
+     * @param label the key of the label by which the library finds the pods and claims of a resource, such as {@code example.com/cluster}. Keep it in later
+     *     releases. A selector cannot change, so for StatefulSets that run already, pass a key that their selector has, with the resource's name as its value
      * @param state the class with which the controller {@linkplain Controller#polls polls} the application
-     * @param countedOn a pure function that gives the ordinals of all members that hold data or a vote. Take them from the application's own list, and
+     * @param countedOn a pure function that gives the ordinals of all members that hold data or a vote, or that the application may still give some. Take them from the application's own list, and
      *     not from the pods that have answered: a member that is down still has its data. If the list may be incomplete, let the poll throw
      */
     public static <E> Members<E> of(String label, Class<E> state, Function<E, Set<Integer>> countedOn) {
@@ -68,6 +72,7 @@ public final class Members<E> {
 
     /**
      * Deletes the claims of a member once it has left and its pod is gone. The claims of the remaining members outlive the resource all the same.
+     * A claim that the library finds beyond the size, such as one that a user has prepared, is kept, and stops a scale-up like that of a former member.
      * It replaces an earlier {@link #reusingClaims}.
      */
     public Members<E> deletingClaims() {
@@ -89,7 +94,7 @@ public final class Members<E> {
 
     /**
      * The rollout of the members' StatefulSet, which is {@linkplain Rollout#replaceable replaceable}. It is {@linkplain Rollout#complete complete} when it has
-     * the wanted size, and all former members have left.
+     * the wanted size, and all former members have left. While the poll has no answer, its {@link Rollout#readyCondition} is not true.
      *
      * <p>The drain and the writes of claims run as an {@linkplain Plan#independently independent part} before the StatefulSet is applied. So a drain that
      * fails holds up no repair of the pods, and your later actions do not wait for the drain. It may run while pods restart for an upgrade.
@@ -103,14 +108,16 @@ public final class Members<E> {
      */
     public Rollout rollout(Observed<?, ?> seen, V1StatefulSet set, BiFunction<E, Integer, ExternalAction> drain) {
         check(seen, set);
-        var planner = new MemberPlanner(seen, set, declared.formerClaims());
+        var planner = new MemberPlanner(seen, set, declared);
         ExternalState<E> answer = seen.externalState(state);
         MemberPlanner.Decision decision = answer instanceof ExternalState.Known<E> known
                 ? planner.decide(countedOn.apply(known.value()), member -> drain.apply(known.value(), member))
-                : planner.decideWithout("the poll of " + state.getSimpleName() + " has an answer: "
+                : planner.decideWithout("the poll of " + state.getSimpleName() + " has no answer: "
                         + ((ExternalState.Unknown<E>) answer).reason());
         var spec = Codec.SHARED.copyModel(V1StatefulSetSpec.class, Objects.requireNonNull(set.getSpec()));
-        var sized = new V1StatefulSet().metadata(set.getMetadata()).spec(spec.replicas(decision.size()));
+        var meta = Codec.SHARED.copyModel(V1ObjectMeta.class, set.getMetadata());
+        decision.records().forEach(meta::putAnnotationsItem);
+        var sized = new V1StatefulSet().metadata(meta).spec(spec.replicas(decision.size()));
         return Rollout.of(seen, sized).replaceable().withMembers(decision);
     }
 

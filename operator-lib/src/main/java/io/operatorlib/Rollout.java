@@ -212,13 +212,19 @@ public final class Rollout {
         return progress.get().state() == WorkloadProgress.State.FAILED;
     }
 
-    /** The condition {@code Ready}, with the reason {@code RolledOut}, {@code RollingOut} or {@code RolloutFailed}. */
+    /** The condition {@code Ready}, with the reason {@code RolledOut}, {@code RollingOut} or {@code RolloutFailed}; for {@link Members} without an answer, {@code MembersUnknown}. */
     public Condition readyCondition() {
         WorkloadProgress now = findAwaitedMembers()
                 .map(what -> WorkloadProgress.underWay(
                         "waiting until " + what + "; " + progress.get().message()))
                 .orElseGet(progress);
         String message = this + ": " + now.message();
+        if (now.complete() && members != null && members.unanswered().isPresent()) {
+            return Condition.unknown(
+                    Condition.READY,
+                    "MembersUnknown",
+                    message + ", but " + members.unanswered().get());
+        }
         return switch (now.state()) {
             case COMPLETE -> Condition.ready(true, "RolledOut", message);
             case UNDER_WAY -> Condition.ready(false, "RollingOut", message);

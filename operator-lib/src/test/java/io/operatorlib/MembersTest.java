@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodCondition;
+import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetStatus;
@@ -32,11 +35,12 @@ class MembersTest {
     record Drain(int member) implements ExternalAction {}
 
     private static final Kind<Spec, Void> CLUSTER = Kind.of("example.com", "v1", "Cluster", Spec.class, Void.class);
+    private static final Map<String, String> VERBS = Map.of("true", "mark", "unknown", "find", "null", "unmark");
     private static final Members<Ring> KEEPING = Members.of("example.com/cluster", Ring.class, Ring::members);
     private static final Map<String, Members<Ring>> POLICIES =
             Map.of("keep", KEEPING, "delete", KEEPING.deletingClaims(), "reuse", KEEPING.reusingClaims());
 
-    /** A claim is c if it is current, m if it is marked, d if it is being deleted, and - if it is missing. An empty cell is an absent StatefulSet, or no answer. */
+    /** A claim is c if it is current, m if it is marked, u if it was found beyond the size, d if it is being deleted, and - if it is missing. An empty cell is an absent StatefulSet, or no answer. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             a new cluster                          | keep   | 3 |   | 0 | -     |       | 3 | ''
@@ -53,7 +57,13 @@ class MembersTest {
             a counted member without data has no pod | keep | 2 | 2 | 2 | cc    | 019   | 2 | drain 9
             no answer holds a scale-down           | keep   | 1 | 3 | 3 | ccc   |       | 3 | ''
             no answer holds a scale-up             | keep   | 5 | 3 | 3 | ccc   |       | 3 | ''
-            but a scale-down by hand is undone     | keep   | 3 | 1 | 1 | ccc   |       | 3 | ''
+            a claim that never had a member stays  | delete | 2 | 2 | 2 | ccc   | 01    | 2 | find 2
+            also later                             | delete | 2 | 2 | 2 | ccu   | 01    | 2 | ''
+            and it stops a scale-up                | delete | 3 | 2 | 2 | ccu   | 01    | 2 | ''
+            unless a pod shows that it had one     | delete | 2 | 2 | 3 | ccu   | 01    | 2 | mark 2
+            a member that is down may be unheard   | delete | 1 | 3 | 1 | ccc   | 0     | 3 | ''
+            until a user deletes its claim         | delete | 1 | 3 | 1 | cdd   | 0     | 1 | ''
+            a pod's claim needs the label          | delete | 1 | 3 | 3 | cc-   | 0     | 3 | ''
             claims tell the size of a deleted set  | keep   | 1 |   | 0 | c-cm  |       | 3 | ''
             a scale-up stops before a kept claim   | keep   | 5 | 2 | 2 | cc-m  | 01    | 3 | ''
             so does a new StatefulSet              | keep   | 3 |   | 0 | ccm   |       | 2 | ''
@@ -89,6 +99,18 @@ class MembersTest {
         assertThat(plan.events())
                 .singleElement()
                 .matches(event -> event.warning() && event.message().contains("data-shop-2"));
+    }
+
+    @Test
+    void readyIsUnknownWithoutAnAnswer() {
+        var seen = observe(0, 0, 0, "", null);
+        var applied = plan(KEEPING, seen).applied(V1StatefulSet.class).get(0);
+        seen.owned(V1StatefulSet.class)
+                .get(0)
+                .getMetadata()
+                .annotations(applied.getMetadata().getAnnotations());
+
+        assertThat(plan(KEEPING, seen).conditions().get(0).reason()).isEqualTo("MembersUnknown");
     }
 
     @Test
@@ -140,6 +162,7 @@ class MembersTest {
             V1ObjectMeta meta = meta("data-shop-" + member);
             switch (claims.charAt(member)) {
                 case 'm' -> meta.putAnnotationsItem("operatorlib.io/former-member", "true");
+                case 'u' -> meta.putAnnotationsItem("operatorlib.io/former-member", "unknown");
                 case 'd' -> meta.deletionTimestamp(OffsetDateTime.parse("2027-01-01T00:00:00Z"));
                 case '-' -> meta.name("data-other-shop-" + member);
                 default -> {}
@@ -150,7 +173,7 @@ class MembersTest {
                 .watched(
                         V1Pod.class,
                         IntStream.range(0, pods)
-                                .mapToObj(member -> new V1Pod().metadata(meta("shop-" + member)))
+                                .mapToObj(member -> readyPod(member))
                                 .toList())
                 .externalState(
                         Ring.class,
@@ -162,6 +185,14 @@ class MembersTest {
                 .build();
     }
 
+    private static V1Pod readyPod(int member) {
+        return new V1Pod()
+                .metadata(meta("shop-" + member))
+                .spec(new V1PodSpec().addVolumesItem(Pods.claimVolume("data", "data-shop-" + member)))
+                .status(new V1PodStatus()
+                        .addConditionsItem(new V1PodCondition().type("Ready").status("True")));
+    }
+
     private static V1ObjectMeta meta(String name) {
         return new V1ObjectMeta().namespace("default").name(name).uid(name).resourceVersion("1");
     }
@@ -171,7 +202,7 @@ class MembersTest {
         for (Step step : new PlanTree(plan.steps()).findAll(Step.class)) {
             if (step instanceof Step.OnObserved write && write.target().type() == V1PersistentVolumeClaim.class) {
                 String verb = write instanceof Step.Patch patch
-                        ? (patch.patch().toString().contains("true") ? "mark" : "unmark")
+                        ? VERBS.get(patch.patch().toString().replaceAll(".*=|}", ""))
                         : "delete";
                 work.add(write.target().key().name().replace("data-shop-", verb + " "));
             } else if (step instanceof Step.Perform action) {

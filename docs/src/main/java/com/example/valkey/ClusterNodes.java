@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
  * @param serves whether the member accepts commands for keys
  */
 record ClusterNodes(List<Node> nodes, boolean serves) {
-    /** The ID, the address with the announced name of the pod, the flags, four other fields, the link, and the slots. */
+    /** The ID, the address with the announced name of the pod, the flags, five other fields, and the slots. */
     private static final Pattern LINE =
-            Pattern.compile("(\\w+) [^ ,]+(?:,([^ ,]*))?\\S* (\\S+)(?: \\S+){4} (\\w+)(.*)");
+            Pattern.compile("(\\w+) ([^ ,]*):\\d+@\\d+(?:,([^ ,]*))?\\S* (\\S+)(?: \\S+){5}(.*)");
 
     private static final Pattern RANGE = Pattern.compile(" (\\d+)(?:-(\\d+))?");
 
-    /** A member keeps its ID for as long as it keeps its volume. */
-    record Node(String id, int member, boolean myself, boolean connected, BitSet slots) {}
+    /** A member keeps its ID for as long as it keeps its volume, but each of its pods has another address. */
+    record Node(String id, String address, int member, boolean myself, BitSet slots) {}
 
     static ClusterNodes parse(String lines, String info) throws IOException {
         var nodes = new ArrayList<Node>();
@@ -37,13 +37,13 @@ record ClusterNodes(List<Node> nodes, boolean serves) {
                     .forEach(range -> slots.set(
                             Integer.parseInt(range.group(1)),
                             Integer.parseInt(range.group(range.group(2) == null ? 1 : 2)) + 1));
-            String pod = Optional.ofNullable(line.group(2)).orElse("");
+            String pod = Optional.ofNullable(line.group(3)).orElse("");
             if (!pod.isEmpty()) {
                 nodes.add(new Node(
                         line.group(1),
+                        line.group(2),
                         Servers.ordinal(pod),
-                        line.group(3).contains("myself"),
-                        line.group(4).equals("connected"),
+                        line.group(4).contains("myself"),
                         slots));
             } else if (!slots.isEmpty()) {
                 throw new IOException("a member with slots has not told its name yet");
@@ -71,7 +71,7 @@ record ClusterNodes(List<Node> nodes, boolean serves) {
         List<Node> known = find(other.member());
         return known.size() == 1
                 && known.get(0).id().equals(other.id())
-                && known.get(0).connected()
+                && known.get(0).address().equals(other.address())
                 && known.get(0).slots().equals(other.slots());
     }
 }

@@ -76,12 +76,14 @@ final class ClusterReconciler {
                 .apply(service)
                 .apply(Resources.disruptionBudget(seen.childMeta("valkey"), labels, 1))
                 .apply(members);
-        Optional<Ring> ring = seen.externalState(Ring.class).known();
-        Optional<Change> next = ring.flatMap(known -> known.planGrowth(size));
-        boolean settled = ring.isPresent() && next.isEmpty();
-        var ready = settled || !members.complete()
-                ? members.readyCondition()
-                : Condition.ready(false, "Settling", next.map(Change::toString).orElse("Valkey does not answer"));
+        Optional<Change> next = seen.externalState(Ring.class)
+                .known()
+                // a new ring is begun only when no member can have another one
+                .filter(ring -> !ring.members().isEmpty() || members.complete())
+                .flatMap(ring -> ring.planGrowth(size));
+        var ready = next.isPresent() && members.complete()
+                ? Condition.ready(false, "Settling", "next: " + next.get())
+                : members.readyCondition();
         return next.map(plan::run).orElse(plan).condition(ready);
     }
     // endregion

@@ -87,7 +87,9 @@ final class JedisValkey implements Valkey {
                         other,
                         known.stream().filter(node -> !node.id().equals(id)).toList(),
                         timeout);
-                if (known.stream().noneMatch(node -> node.id().equals(id) && node.connected())) {
+                if (known.stream()
+                        .noneMatch(
+                                node -> node.id().equals(id) && node.address().equals(server.address()))) {
                     call(other, timeout, jedis -> jedis.clusterMeet(server.address(), PORT));
                 }
             }

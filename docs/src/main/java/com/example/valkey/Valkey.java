@@ -67,10 +67,14 @@ interface Valkey {
             var ready = new TreeMap<Integer, Server>();
             boolean someSilent = false;
             for (V1Pod pod : pods) {
+                String name = requireNonNull(pod.getMetadata().getLabels()).get("statefulset.kubernetes.io/pod-name");
+                if (name == null) {
+                    continue; // such as an exporter, to which a user has given the label
+                }
                 String address =
                         pod.getStatus() == null ? null : pod.getStatus().getPodIP();
                 if (address != null && Pods.isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null) {
-                    ready.put(ordinal(requireNonNull(pod.getMetadata().getName())), new Server(address, password));
+                    ready.put(ordinal(name), new Server(address, password));
                 } else {
                     someSilent |= address != null;
                 }

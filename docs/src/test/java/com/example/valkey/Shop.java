@@ -20,6 +20,7 @@ import java.lang.reflect.Proxy;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** A simulated ValkeyCluster named shop with the user cart, behind a network that a test can break. No step may lose a key. */
 final class Shop implements AutoCloseable {
@@ -30,6 +31,7 @@ final class Shop implements AutoCloseable {
     final SimCluster cluster;
 
     boolean namesFail;
+    Set<String> failingPods = Set.of();
     int calls;
 
     Shop() {
@@ -47,7 +49,7 @@ final class Shop implements AutoCloseable {
                 });
         cluster = SimCluster.running(
                 sim, ports -> ValkeyOperator.operator(ports.proxy(Valkey.class, network, "ring", "findAccount")));
-        SimulatedWorkloads.addTo(cluster);
+        SimulatedWorkloads.addTo(cluster, pod -> failingPods.contains(String.valueOf(pod.getHostname())));
         SimulatedStorage.addTo(cluster);
     }
 

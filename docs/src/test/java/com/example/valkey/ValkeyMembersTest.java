@@ -9,8 +9,13 @@ import com.example.valkey.ValkeyOperator.ClusterSpec;
 import com.example.valkey.ValkeyOperator.UserSpec;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +39,7 @@ class ValkeyMembersTest {
         shop.sim.pass(Duration.ofHours(1));
 
         assertThat(shop.replicas()).isEqualTo(3);
-        assertThat(shop.message(CLUSTER, "shop", "Ready")).contains("the number of members stays 3", "shop-valkey");
+        assertThat(shop.message(CLUSTER, "shop", "Ready")).contains("their number stays 3", "shop-valkey");
 
         shop.namesFail = false;
         shop.awaitReady();
@@ -72,13 +77,29 @@ class ValkeyMembersTest {
     }
 
     @Test
-    void aScaleDownOfTheStatefulSetByHandIsUndone() {
-        shop.open(3);
+    void aScaleDownOfTheStatefulSetByHandIsUndoneWithoutAnAnswer() {
+        shop.open(3).namesFail = true;
+        shop.resize(1);
         shop.cluster.patch(SET, "{\"spec\": {\"replicas\": 0}}");
         shop.sim.pass(SOON);
 
         assertThat(shop.replicas()).isEqualTo(3);
-        assertThat(shop.cluster.isReady(CLUSTER, "shop")).isTrue();
+        assertThat(shop.cluster.isReady(CLUSTER, "shop")).isFalse();
+    }
+
+    @Test
+    void aClaimIsNotDeletedOnAnAnswerFromBeforeItsPodHasGone() {
+        shop.open(2).resize(1);
+        shop.sim.eventually(SOON, "the size is lowered", () -> shop.replicas() == 1);
+        var disks = shop.valkey.members.disks("shop-valkey");
+        disks.get(1).ring = disks.get(0).ring;
+        for (int member : List.of(0, 1)) {
+            disks.get(member).slots = Ring.SLOTS / 2;
+            disks.get(0).ring.put(member, Ring.SLOTS / 2);
+        }
+
+        shop.awaitReady();
+        assertThat(shop.claims()).containsExactly("data-shop-valkey-0");
     }
 
     @Test
@@ -119,5 +140,33 @@ class ValkeyMembersTest {
                 () -> shop.cluster.isReady(CLUSTER, name) && shop.cluster.isReady(USER, "c".repeat(253)));
         assertThat(shop.cluster.list(V1StatefulSet.class).get(0).getMetadata().getName())
                 .hasSize(52);
+    }
+
+    @Test
+    void membersThatVanishFromTheAnswerWhileTheyAreDownKeepTheirClaims() {
+        shop.open(3).valkey.hasBegun = false; // the first volume is lost
+        var first = shop.valkey.members.disks("shop-valkey").get(0);
+        first.ring = new TreeMap<>(Map.of(0, Ring.SLOTS));
+        shop.failingPods = Set.of("shop-valkey-1", "shop-valkey-2");
+        shop.sim.pass(Duration.ofSeconds(1));
+        shop.failingPods.forEach(pod -> shop.cluster.delete(V1Pod.class, pod));
+        shop.resize(1);
+        shop.sim.pass(Duration.ofHours(1));
+
+        assertThat(shop.claims()).hasSize(3);
+        assertThat(shop.message(CLUSTER, "shop", "Ready"))
+                .contains("the members [1, 2] are ready", "data-shop-valkey-2");
+    }
+
+    @Test
+    void membersThatNeverStartedGoWithTheirClaimsAfterARevert() {
+        shop.open(1).failingPods = Set.of("shop-valkey-1", "shop-valkey-2");
+        shop.resize(3);
+        shop.sim.pass(SOON);
+        assertThat(shop.claims()).hasSize(3);
+
+        shop.resize(1);
+        shop.awaitReady();
+        assertThat(shop.claims()).containsExactly("data-shop-valkey-0");
     }
 }

@@ -118,8 +118,7 @@ class ValkeyUserTest {
         shop.sim.pass(Duration.ofSeconds(5));
         shop.cluster.delete(USER, "cart");
         shop.sim.pass(Duration.ofHours(1));
-        assertThat(reconciled())
-                .contains("the claims data-shop-valkey-0, data-shop-valkey-1. Create it again, or delete those claims");
+        assertThat(reconciled()).contains("the claims data-shop-valkey-0, data-shop-valkey-1. Delete those claims");
 
         shop.valkey.hasBegun = false; // the user gives up the keys
         shop.cluster.delete(V1PersistentVolumeClaim.class, "data-shop-valkey-0");
@@ -154,5 +153,19 @@ class ValkeyUserTest {
         shop.cluster.edit(USER, "cart", spec -> new UserSpec("shop", spec.keyPrefix()));
         awaitDeletion();
         assertThat(shop.countAccounts()).isZero();
+    }
+
+    @Test
+    void aMistypedClusterDoesNotHoldADeletionOnceTheRealOneIsGone() {
+        shop.open(1).cluster.edit(USER, "cart", spec -> new UserSpec("shpo", spec.keyPrefix()));
+        shop.cluster.delete(CLUSTER, "shop");
+        shop.sim.pass(SOON);
+        shop.cluster.delete(USER, "cart");
+        shop.sim.pass(SOON);
+        assertThat(reconciled()).contains("the ValkeyCluster shop is gone, but may return");
+
+        shop.valkey.hasBegun = false; // the user gives up the keys
+        shop.cluster.delete(V1PersistentVolumeClaim.class, "data-shop-valkey-0");
+        awaitDeletion();
     }
 }

@@ -2,7 +2,6 @@ package io.operatorlib.internal.declarations;
 
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
-import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
 import io.operatorlib.Selection;
 import java.util.List;
@@ -25,6 +24,11 @@ public record DeclaredMembers(InstanceLabel label, Class<?> state, FormerClaims 
 
     /** Declares the members on a controller, as a kind of children, two watches, and an input of their poll. */
     public <S, T> ImmutableDeclarations<S, T> addTo(ImmutableDeclarations<S, T> controller) {
+        if (controller.members().isPresent()) {
+            throw new IllegalArgumentException(
+                    "the controller of " + controller.kind()
+                            + " manages members already: give the second StatefulSet a controller of its own, with .reconcile(name, reconciler)");
+        }
         var complete = label.addWatches(controller, resource -> resource.meta().name(), CALL)
                 .addPollInput(state, new RunningPods<>(), CALL)
                 .withServerPerResource(true)
@@ -32,13 +36,6 @@ public record DeclaredMembers(InstanceLabel label, Class<?> state, FormerClaims 
         return controller.owned().stream().anyMatch(owned -> owned.seenAs().equals(V1StatefulSet.class))
                 ? complete
                 : complete.withOwned(Declarations.plus(controller.owned(), Selection.of(V1StatefulSet.class)));
-    }
-
-    /** Tells whether the state is about to arrive. No plan is made before, or each action and each restart would change the conditions. */
-    public boolean isPending(Observed<?, ?> seen) {
-        return !seen.deleting()
-                && seen.externalState(state) instanceof ExternalState.Unknown<?> unknown
-                && unknown.pending();
     }
 
     /** A pod need not be ready, because many become so only after the operator has joined them. */

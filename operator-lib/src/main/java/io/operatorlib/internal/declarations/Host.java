@@ -2,11 +2,9 @@ package io.operatorlib.internal.declarations;
 
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
-import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.kubernetes.client.openapi.models.V1PodSpec;
-import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Kind;
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
 import io.operatorlib.ResourceKey;
@@ -35,7 +33,7 @@ public record Host<S, T>(String system, Kind<?, ?> kind, Function<Resource<S, T>
 
     /** Declares the watches of the host, its pods and its claims. */
     ImmutableDeclarations<S, T> addWatches(ImmutableDeclarations<S, T> controller) {
-        var watching = label.addWatches(controller, name, "hostedBy(...)");
+        var watching = label.addWatches(controller, resource -> locate(resource).name(), "hostedBy(...)");
         if (controller.watches().stream().anyMatch(watch -> watch.selection().equals(Selection.of(kind)))) {
             throw new IllegalArgumentException("hostedBy(...) references " + kind.kind()
                     + ", and the controller does so already: remove that call. seen.watched still has the host");
@@ -44,8 +42,11 @@ public record Host<S, T>(String system, Kind<?, ?> kind, Function<Resource<S, T>
                 watching.watches(), new Watch.ByReference<>(Selection.of(kind), resource -> Set.of(locate(resource)))));
     }
 
+    /** A deleted resource follows the host that has its objects, whatever its spec names by now. */
     public ResourceKey locate(Resource<S, T> resource) {
-        return new ResourceKey(resource.meta().namespace(), name.apply(resource));
+        Meta meta = resource.meta();
+        String former = meta.deleting() ? meta.annotations().get(Remembered.annotation(keyOfRecord())) : null;
+        return new ResourceKey(meta.namespace(), former == null ? name.apply(resource) : former);
     }
 
     /** The key under which a resource remembers the name of the host that may have its objects. It has a form that all releases hide from the reconciler. */
@@ -57,8 +58,9 @@ public record Host<S, T>(String system, Kind<?, ?> kind, Function<Resource<S, T>
      * {@inheritDoc}
      *
      * <ol>
+     *   <li>A deleted resource without its host waits until that is gone.
      *   <li>A resource that names another host than before waits, because its objects would stay in the former one.
-     *   <li>Without the host, a live resource waits for the host, and a deleted one until the host is gone.
+     *   <li>The host must exist.
      *   <li>The host needs a pod that serves.
      *   <li>If such pods mount claims, one of those needs the label, or the data would later seem to be gone.
      * </ol>
@@ -68,13 +70,16 @@ public record Host<S, T>(String system, Kind<?, ?> kind, Function<Resource<S, T>
         String named = name.apply(seen.resource());
         String host = "the " + kind.kind() + " " + named;
         String former = seen.remembered(keyOfRecord()).orElse(named);
+        if (seen.deleting() && seen.watched(kind).isEmpty()) {
+            return describeRemains(seen, "the " + kind.kind() + " " + former);
+        }
         if (!former.equals(named)) {
             return Optional.of("this resource names the " + kind.kind() + " " + former
                     + " again, which has its objects. To leave them there and move to " + named
                     + ", remove the annotation " + Remembered.annotation(keyOfRecord()));
         }
         if (seen.watched(kind).isEmpty()) {
-            return seen.deleting() ? describeRemains(seen, host) : Optional.of(host + " exists");
+            return Optional.of(host + " exists");
         }
         String selector = label.key() + "=" + InstanceLabel.toValue(named);
         List<V1Pod> serving =
@@ -82,8 +87,9 @@ public record Host<S, T>(String system, Kind<?, ?> kind, Function<Resource<S, T>
         if (serving.isEmpty()) {
             return Optional.of(host + " has a ready pod with the label " + selector);
         }
-        List<String> mounted =
-                serving.stream().flatMap(pod -> listClaims(pod).stream()).toList();
+        List<String> mounted = serving.stream()
+                .flatMap(pod -> InstanceLabel.listClaims(pod).stream())
+                .toList();
         return mounted.isEmpty() || !Collections.disjoint(mounted, listNames(seen, V1PersistentVolumeClaim.class))
                 ? Optional.empty()
                 : Optional.of(
@@ -99,15 +105,8 @@ public record Host<S, T>(String system, Kind<?, ?> kind, Function<Resource<S, T>
         return claims.isEmpty()
                 ? Optional.empty()
                 : Optional.of("this resource's objects cannot return: " + host + KEEPS_DATA + "the claims "
-                        + Texts.abbreviate(claims) + ". Create it again, or delete those claims");
-    }
-
-    private static List<String> listClaims(V1Pod pod) {
-        return Optional.ofNullable(pod.getSpec()).map(V1PodSpec::getVolumes).orElse(List.of()).stream()
-                .map(V1Volume::getPersistentVolumeClaim)
-                .filter(Objects::nonNull)
-                .map(V1PersistentVolumeClaimVolumeSource::getClaimName)
-                .toList();
+                        + Texts.abbreviate(claims)
+                        + ". Delete those claims, or create it again to have the objects deleted there");
     }
 
     private static List<String> listNames(Observed<?, ?> seen, Class<? extends KubernetesObject> type) {

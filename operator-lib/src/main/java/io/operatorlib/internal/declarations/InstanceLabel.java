@@ -4,8 +4,11 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
+import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Observed;
 import io.operatorlib.Pods;
 import io.operatorlib.Resource;
@@ -65,6 +68,15 @@ public record InstanceLabel(String key) {
                     && meta.getLabels() != null
                     && toValue(instance.apply(resource)).equals(meta.getLabels().get(key));
         });
+    }
+
+    /** The names of the claims that a pod mounts. */
+    public static List<String> listClaims(V1Pod pod) {
+        return Optional.ofNullable(pod.getSpec()).map(V1PodSpec::getVolumes).orElse(List.of()).stream()
+                .map(V1Volume::getPersistentVolumeClaim)
+                .filter(Objects::nonNull)
+                .map(V1PersistentVolumeClaimVolumeSource::getClaimName)
+                .toList();
     }
 
     /** Tells whether a pod is ready, and is not stopping. */

@@ -11,7 +11,6 @@ import io.operatorlib.ResourceKey;
 import io.operatorlib.ValueInternals;
 import io.operatorlib.internal.cache.StoredObject;
 import io.operatorlib.internal.declarations.Declarations;
-import io.operatorlib.internal.declarations.DeclaredMembers;
 import io.operatorlib.internal.declarations.ImperativeReconciler;
 import io.operatorlib.internal.declarations.KindOptions;
 import io.operatorlib.internal.engine.attempt.Failure;
@@ -95,7 +94,6 @@ final class KeyReconciler<S, T> {
     private final PreservedValues preserved;
     private final HeldSecrets<S, T> heldSecrets;
     private final UndeclaredFinalizers undeclared;
-    private final Optional<DeclaredMembers> members;
     private final MissingAnswers polls;
 
     /** The polls whose answers {@code Reconciled} needs. */
@@ -125,7 +123,6 @@ final class KeyReconciler<S, T> {
                 state.repeatedWrites,
                 context.managers,
                 context.applier(controller));
-        this.members = controller.members();
         this.polls = MissingAnswers.of(controller);
         this.answers = context.settings.requiresPolls(kind) ? polls : MissingAnswers.IGNORED;
         this.undeclared = new UndeclaredFinalizers(KindRef.of(kind), context.controllers, writer);
@@ -339,8 +336,7 @@ final class KeyReconciler<S, T> {
         }
         try {
             heldSecrets.hold(attempt, from.seen());
-            if (awaitsListing(from)
-                    || members.filter(each -> each.isPending(from.seen())).isPresent()) {
+            if (awaitsListing(from) || state.poller.awaitMembers(from.seen())) {
                 throw new EndedEarly(new End.Delayed(LISTING_RECHECK));
             }
         } catch (StaleObservationException | LeadershipLostException e) {

@@ -44,14 +44,20 @@ record ClaimChecks(KubeClient client, PodAccess access) {
         var claimsByProblem = new LinkedHashMap<Finding, List<String>>();
         var enlargements = new ArrayList<Step>();
         for (JsonObject template : PodChecks.templates(set)) {
-            for (String pod : PodChecks.podNames(set).toList()) {
-                // by name, because a claim that a user has supplied need not have the labels
-                String name = Json.text(template, "metadata", "name") + "-" + pod;
-                client.find(PodAccess.CLAIMS, new ResourceKey(Json.key(set).namespace(), name))
-                        .flatMap(claim -> compare(claim, template, enlargements))
+            // by name, because a claim that a user has supplied need not have the labels
+            List<JsonObject> claims = PodChecks.podNames(set)
+                    .map(pod -> new ResourceKey(
+                            Json.key(set).namespace(), Json.text(template, "metadata", "name") + "-" + pod))
+                    .flatMap(key -> client.find(PodAccess.CLAIMS, key).stream())
+                    .toList();
+            // a single one may have been enlarged by hand
+            boolean lowered = claims.stream().allMatch(claim -> compareRequests(claim, template) > 0);
+            for (JsonObject claim : claims) {
+                compare(claim, template, enlargements)
+                        .or(() -> Optional.of(describeLowering(claim, template)).filter(any -> lowered))
                         .ifPresent(problem -> claimsByProblem
                                 .computeIfAbsent(problem, any -> new ArrayList<>())
-                                .add(name));
+                                .add(Json.key(claim).name()));
             }
         }
         var found = new ArrayList<Finding>();
@@ -67,16 +73,10 @@ record ClaimChecks(KubeClient client, PodAccess access) {
                         + " of their template. Move their data to new claims, or revert the change"));
             }
         }
-        String wanted = Json.text(template, REQUEST);
+        if (compareRequests(claim, template) < 0) {
+            return Optional.of(enlarge(claim, Json.text(template, REQUEST), enlargements));
+        }
         BigDecimal size = SpecComparison.amount(Json.at(template, REQUEST));
-        int order = SpecComparison.amount(Json.at(claim, REQUEST)).compareTo(size);
-        if (order < 0) {
-            return Optional.of(enlarge(claim, wanted, enlargements));
-        }
-        if (order > 0) {
-            return Optional.of(outdated("request " + Json.text(claim, REQUEST) + ", and cannot shrink to " + wanted
-                    + ". Raise the size again, or move their data to new claims"));
-        }
         JsonElement capacity = Json.at(claim, "status", "capacity", "storage");
         if (capacity != null && SpecComparison.amount(capacity).compareTo(size) < 0) {
             return Optional.of(outdated("have not been expanded yet. See their Events"));
@@ -88,6 +88,16 @@ record ClaimChecks(KubeClient client, PodAccess access) {
                 .or(() ->
                         Optional.of("volumeAttributesClassName").filter(field -> lacks(claim, template, "spec", field)))
                 .map(field -> outdated("lack the " + field + " of their template. Patch them"));
+    }
+
+    private static int compareRequests(JsonObject claim, JsonObject template) {
+        return SpecComparison.amount(Json.at(claim, REQUEST))
+                .compareTo(SpecComparison.amount(Json.at(template, REQUEST)));
+    }
+
+    private static Finding describeLowering(JsonObject claim, JsonObject template) {
+        return outdated("request " + Json.text(claim, REQUEST) + ", and cannot shrink to "
+                + Json.text(template, REQUEST) + ". Ask for the size that they have, or move their data to new claims");
     }
 
     private Finding enlarge(JsonObject claim, String size, List<Step> enlargements) {

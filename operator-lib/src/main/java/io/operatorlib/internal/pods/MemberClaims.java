@@ -19,8 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The claims of a StatefulSet by the ordinals of their members, and the mark on those of a member that has left. */
 record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
-    /** The annotation. It is stored, so it must be the same in every release. */
+    /** The annotation. It and its values are stored, so they must be the same in every release. */
     static final String MARK = "operatorlib.io/former-member";
+
+    /** The library has seen the member leave. */
+    static final String LEFT = "true";
+
+    /** The claim was found beyond the size of the StatefulSet. A user may have made it, so it is never deleted. */
+    static final String FOUND = "unknown";
 
     private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
 
@@ -28,13 +34,20 @@ record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
     static MemberClaims of(V1StatefulSet set, List<V1PersistentVolumeClaim> claims) {
         var found = ImmutableListMultimap.<Integer, V1PersistentVolumeClaim>builder()
                 .orderKeysBy(Comparator.naturalOrder());
-        for (V1PersistentVolumeClaim template : Optional.ofNullable(set.getSpec())
-                .map(V1StatefulSetSpec::getVolumeClaimTemplates)
-                .orElse(List.of())) {
-            String prefix = name(template) + "-" + name(set);
+        for (String prefix : listPrefixes(set)) {
             claims.forEach(claim -> findOrdinal(prefix, claim).ifPresent(ordinal -> found.put(ordinal, claim)));
         }
         return new MemberClaims(found.build());
+    }
+
+    /** For each template, the names of its claims without the hyphen and the ordinal. */
+    static List<String> listPrefixes(V1StatefulSet set) {
+        return Optional.ofNullable(set.getSpec())
+                .map(V1StatefulSetSpec::getVolumeClaimTemplates)
+                .orElse(List.of())
+                .stream()
+                .map(template -> name(template) + "-" + name(set))
+                .toList();
     }
 
     /** The number that follows a prefix and a hyphen in the name of a pod or a claim. */
@@ -50,9 +63,17 @@ record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
         return Objects.toString(object.getMetadata().getName());
     }
 
-    static boolean isMarked(V1PersistentVolumeClaim claim) {
-        Map<String, String> annotations = claim.getMetadata().getAnnotations();
-        return annotations != null && annotations.containsKey(MARK);
+    static Optional<String> readAnnotation(KubernetesObject object, String key) {
+        return Optional.ofNullable(object.getMetadata().getAnnotations()).map(annotations -> annotations.get(key));
+    }
+
+    /** Tells whether a claim is marked, and is not being deleted. */
+    static boolean isKept(V1PersistentVolumeClaim claim) {
+        return readAnnotation(claim, MARK).isPresent() && !isDeleting(claim);
+    }
+
+    static boolean hasLeft(V1PersistentVolumeClaim claim) {
+        return readAnnotation(claim, MARK).equals(Optional.of(LEFT));
     }
 
     static boolean isDeleting(KubernetesObject object) {
@@ -61,13 +82,13 @@ record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
 
     /** Tells whether a claim may hold data that the application needs. */
     static boolean isCurrent(V1PersistentVolumeClaim claim) {
-        return !isMarked(claim) && !isDeleting(claim);
+        return readAnnotation(claim, MARK).isEmpty() && !isDeleting(claim);
     }
 
-    /** The merge patch that sets or removes the mark. */
-    static Map<String, ?> toPatch(boolean marked) {
+    /** The merge patch that sets the mark, or removes it for null. */
+    static Map<String, ?> toPatch(@Nullable String value) {
         var annotation = new HashMap<String, @Nullable String>();
-        annotation.put(MARK, marked ? "true" : null);
+        annotation.put(MARK, value);
         return Map.of("metadata", Map.of("annotations", annotation));
     }
 

@@ -1,5 +1,6 @@
 package io.operatorlib.internal.pods;
 
+import com.google.common.primitives.Ints;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
@@ -8,21 +9,30 @@ import io.kubernetes.client.openapi.models.V1StatefulSetStatus;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.Pods;
+import io.operatorlib.internal.declarations.DeclaredMembers;
 import io.operatorlib.internal.declarations.DeclaredMembers.FormerClaims;
+import io.operatorlib.internal.declarations.InstanceLabel;
 import io.operatorlib.internal.kube.Texts;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Chooses the size of a StatefulSet whose members must leave in order, and the next writes for them. It is pure.
  *
  * <p>A member is <em>counted</em> if the last answer of the application names it. A claim is <em>marked</em> if its member has left, and
- * <em>current</em> if it is neither marked nor being deleted. The <em>present</em> size is that of the StatefulSet. Without one, it covers all pods and current claims.
+ * <em>current</em> if it is neither marked nor being deleted. The <em>present</em> size is that of the StatefulSet, but no less than the library has last
+ * chosen. Without a StatefulSet, it covers all pods and current claims.
  *
  * <p><b>Flow.</b> counted → drained by the author's action → its claims are marked → the size is lowered → its pod has gone → its claims are deleted or kept.
  *
@@ -30,44 +40,75 @@ import java.util.stream.Stream;
  * lowering, the claims alone tell the size of a StatefulSet that was deleted.
  */
 public final class MemberPlanner {
+    /** The annotation of the StatefulSet with the chosen size. It undoes a scale-down by hand, after which the application may not answer. */
+    private static final String SIZE = "operatorlib.io/members";
+
+    /** The annotation of the StatefulSet with the size that covers each member which was counted, and has not been seen to leave. */
+    private static final String COUNTED = "operatorlib.io/counted-members";
+
     private final FormerClaims policy;
+    private final String label;
     private final int wanted;
     private final Optional<V1StatefulSet> live;
+    private final List<String> prefixes;
     private final MemberClaims claims;
-    private final List<Integer> pods;
+    private final Map<Integer, V1Pod> pods = new TreeMap<>();
     private final int present;
+    private final int countedBefore;
 
     /**
      * What to do now.
      *
+     * @param records the annotations of the StatefulSet
      * @param work the writes of claims, and the drain
      * @param awaited completes "waiting until"; empty if the members are as wanted
      * @param needsUser whether only a user can end that wait
+     * @param unanswered why the members are not known, if they are not
      */
-    public record Decision(int size, Plan<Void> work, Optional<String> awaited, boolean needsUser) {}
+    public record Decision(
+            int size,
+            Map<String, String> records,
+            Plan<Void> work,
+            Optional<String> awaited,
+            boolean needsUser,
+            Optional<String> unanswered) {}
 
     /** @param desired has the size that the spec asks for */
-    public MemberPlanner(Observed<?, ?> seen, V1StatefulSet desired, FormerClaims policy) {
+    public MemberPlanner(Observed<?, ?> seen, V1StatefulSet desired, DeclaredMembers declared) {
         String name = MemberClaims.name(desired);
-        this.policy = policy;
-        this.wanted = readSize(desired);
+        this.policy = declared.formerClaims();
+        this.label =
+                declared.label().key() + "=" + InstanceLabel.toValue(seen.meta().name());
+        this.wanted = readReplicas(desired);
         this.live = seen.owned(V1StatefulSet.class, name);
+        this.prefixes = MemberClaims.listPrefixes(desired);
         this.claims = MemberClaims.of(desired, seen.watched(V1PersistentVolumeClaim.class));
-        List<V1Pod> all = seen.watched(V1Pod.class);
-        this.pods = listOrdinals(name, all.stream());
-        int running = sizeFor(listOrdinals(name, all.stream().filter(pod -> !MemberClaims.isDeleting(pod))).stream());
-        this.present = live.map(MemberPlanner::readSize)
-                .orElseGet(() -> Math.max(running, claims.sizeForCurrent(Integer.MAX_VALUE)));
+        for (V1Pod pod : seen.watched(V1Pod.class)) {
+            MemberClaims.findOrdinal(name, pod).ifPresent(ordinal -> pods.put(ordinal, pod));
+        }
+        int running = sizeFor(pods.entrySet().stream()
+                .filter(pod -> !MemberClaims.isDeleting(pod.getValue()))
+                .map(Map.Entry::getKey));
+        this.present = live.isPresent()
+                ? Math.max(readReplicas(live.get()), readRecord(SIZE))
+                : Math.max(running, claims.sizeForCurrent(Integer.MAX_VALUE));
+        this.countedBefore = readRecord(COUNTED);
     }
 
-    private static int readSize(V1StatefulSet set) {
+    private int readRecord(String annotation) {
+        return live.flatMap(set -> MemberClaims.readAnnotation(set, annotation))
+                .map(Ints::tryParse)
+                .orElse(0);
+    }
+
+    private static Map<String, String> toRecords(int size, int counted) {
+        return Map.of(SIZE, String.valueOf(size), COUNTED, String.valueOf(Math.min(size, counted)));
+    }
+
+    private static int readReplicas(V1StatefulSet set) {
         return Optional.ofNullable(set.getSpec())
                 .map(V1StatefulSetSpec::getReplicas)
                 .orElse(1);
-    }
-
-    private static List<Integer> listOrdinals(String set, Stream<V1Pod> pods) {
-        return pods.flatMap(pod -> MemberClaims.findOrdinal(set, pod).stream()).toList();
     }
 
     private static int sizeFor(Stream<Integer> ordinals) {
@@ -75,80 +116,169 @@ public final class MemberPlanner {
     }
 
     /**
-     * Decides without an answer. The size stays, with two exceptions that the application may need in order to answer. A StatefulSet that is new or
-     * has no pods gets the wanted size. One that somebody has scaled down by hand gets back the members whose claims are current.
+     * Decides without an answer. The size stays, except that a StatefulSet which is new or has no pods grows, because nobody could answer otherwise.
      *
-     * @param answer completes "waiting until"
+     * @param problem says why there is no answer
      */
-    public Decision decideWithout(String answer) {
-        int size = grow(present, live.isEmpty() || present == 0 ? wanted : claims.sizeForCurrent(wanted));
-        Optional<String> awaited = size == wanted
-                ? Optional.empty()
-                : Optional.of(answer + ". Until then the number of members stays " + size);
-        return findObstacle(size, /* deletes= */ false)
-                .map(obstacle ->
-                        new Decision(size, Plan.<Void>withoutStatus(), Optional.of(obstacle), /* needsUser= */ true))
-                .filter(any -> policy != FormerClaims.DELETED || size == 0)
-                .orElse(new Decision(size, Plan.withoutStatus(), awaited, /* needsUser= */ false));
+    public Decision decideWithout(String problem) {
+        int size = live.isEmpty() || present == 0 ? grow(present) : present;
+        Optional<String> obstacle = findKeptClaims(size, /* deletesSoon= */ policy == FormerClaims.DELETED && size > 0);
+        Optional<String> awaited = obstacle.or(
+                () -> Optional.of("the members are known, and their number stays " + size + " meanwhile: " + problem)
+                        .filter(any -> size != wanted));
+        return new Decision(
+                size,
+                toRecords(size, countedBefore),
+                Plan.withoutStatus(),
+                awaited,
+                obstacle.isPresent(),
+                Optional.of(problem));
     }
 
     /**
      * Decides with an answer.
      *
      * <ol>
+     *   <li>The size stays while a ready pod has a claim without the label, because that claim could neither be marked nor found again.
      *   <li>The size covers each counted member, unless that has neither a place in the StatefulSet nor a claim to start from.
+     *   <li>The size covers each member that {@linkplain #findUnheard may only be missing from the answer}.
      *   <li>The size covers each current claim that it covers now. Claims beyond the wanted and the counted members are marked, and all others lose their mark.
      *   <li>The size grows to the wanted one, but not over a claim that is being deleted, or that is marked and must not be reused.
-     *   <li>A marked claim is deleted if the author has said so, once the StatefulSet has removed its pod.
+     *   <li>The claim of a member that has left is deleted if the author has said so, once the StatefulSet has removed its pod.
      *   <li>The highest counted member beyond the wanted size is drained.
      * </ol>
      */
     public Decision decide(Set<Integer> counted, IntFunction<ExternalAction> drain) {
+        List<String> unlabelled = findUnlabelled();
+        if (!unlabelled.isEmpty()) {
+            String awaited = "these claims have the label " + label + ". Add it with kubectl label: "
+                    + Texts.abbreviate(unlabelled);
+            return new Decision(
+                    present,
+                    toRecords(present, countedBefore),
+                    Plan.withoutStatus(),
+                    Optional.of(awaited),
+                    /* needsUser= */ true,
+                    Optional.empty());
+        }
         int needed = sizeFor(counted.stream()
                 .filter(member -> member < present || claims.has(member, claim -> !MemberClaims.isDeleting(claim))));
-        int target = Math.max(wanted, needed);
-        int size = target < present
-                ? Math.max(target, claims.sizeForCurrent(present))
-                : grow(Math.max(present, needed), wanted);
-        Plan<Void> work = planClaims(size, target);
+        List<Integer> unheard = findUnheard(counted);
+        int target = Math.max(wanted, Math.max(needed, sizeFor(unheard.stream())));
+        int size =
+                target < present ? Math.max(target, claims.sizeForCurrent(present)) : grow(Math.max(present, needed));
+        Plan<Void> work = planMarks(size, target).and(planDeletions(size));
         Optional<Integer> leaving =
                 counted.stream().filter(member -> member >= wanted).max(Integer::compare);
         if (leaving.isPresent()) {
             work = work.run(Objects.requireNonNull(drain.apply(leaving.get()), "the drain has returned null"));
         }
-        Optional<String> obstacle = findObstacle(size, policy == FormerClaims.DELETED);
-        Optional<String> awaited = leaving.or(() -> Optional.of(size - 1).filter(last -> last >= wanted))
-                .map(member -> "member " + member + " has left")
+        Optional<String> obstacle = findKeptClaims(size, /* deletesSoon= */ policy == FormerClaims.DELETED);
+        Optional<String> awaited = describeUnheard(unheard)
+                .or(() -> leaving.or(() -> Optional.of(size - 1).filter(last -> last >= wanted))
+                        .map(member -> "member " + member + " has left"))
                 .or(() -> obstacle)
                 .or(() -> describeDeletions(size));
-        return new Decision(size, work, awaited, obstacle.isPresent() && obstacle.equals(awaited));
+        int stillCounted = Math.max(
+                needed,
+                sizeFor(IntStream.range(0, Math.min(size, countedBefore))
+                        .filter(member -> !isReady(member))
+                        .boxed()));
+        return new Decision(
+                size,
+                toRecords(size, stillCounted),
+                work,
+                awaited,
+                obstacle.isPresent() && obstacle.equals(awaited),
+                Optional.empty());
     }
 
-    private int grow(int from, int to) {
+    private boolean isReady(int member) {
+        return Optional.ofNullable(pods.get(member)).filter(Pods::isReady).isPresent();
+    }
+
+    /**
+     * The members beyond the wanted size that the answer does not name, although they may hold data and could not be asked. An answer can come from
+     * a member that has lost its volume, and so knows of no others. A member may hold data if it was counted, or if its claim is older than the records.
+     */
+    private List<Integer> findUnheard(Set<Integer> counted) {
+        Optional<OffsetDateTime> recordsBegin =
+                live.map(set -> set.getMetadata().getCreationTimestamp());
+        Predicate<V1PersistentVolumeClaim> isOlder =
+                claim -> Optional.ofNullable(claim.getMetadata().getCreationTimestamp())
+                        .flatMap(created -> recordsBegin.map(created::isBefore))
+                        .orElse(true);
+        return claims.byOrdinal().keySet().stream()
+                .filter(member -> member >= wanted && member < present && !counted.contains(member) && !isReady(member))
+                .filter(member -> claims.has(
+                        member,
+                        claim -> MemberClaims.isCurrent(claim) && (member < countedBefore || isOlder.test(claim))))
+                .toList();
+    }
+
+    private Optional<String> describeUnheard(List<Integer> members) {
+        return Optional.of(members)
+                .filter(any -> !members.isEmpty())
+                .map(any -> "the members " + members
+                        + " are ready. The application does not name them, but they may still hold data."
+                        + " If they are lost for good, delete their claims: "
+                        + listNames(claims.find(members::contains, MemberClaims::isCurrent)));
+    }
+
+    /** Only the pod's own volumes count, because the plan may have a template that the pod still lacks. */
+    private List<String> findUnlabelled() {
+        var names = new ArrayList<String>();
+        pods.forEach((ordinal, pod) -> {
+            if (ordinal < present && Pods.isReady(pod) && !MemberClaims.isDeleting(pod)) {
+                prefixes.stream()
+                        .map(prefix -> prefix + "-" + ordinal)
+                        .filter(InstanceLabel.listClaims(pod)::contains)
+                        .filter(name -> !claims.has(
+                                ordinal, claim -> MemberClaims.name(claim).equals(name)))
+                        .forEach(names::add);
+            }
+        });
+        return names;
+    }
+
+    private int grow(int from) {
         Predicate<V1PersistentVolumeClaim> blocks = claim ->
-                MemberClaims.isDeleting(claim) || (MemberClaims.isMarked(claim) && policy != FormerClaims.REUSED);
+                MemberClaims.isDeleting(claim) || (MemberClaims.isKept(claim) && policy != FormerClaims.REUSED);
         int firstBlocked = claims.byOrdinal().keySet().stream()
                 .filter(ordinal -> ordinal >= from && claims.has(ordinal, blocks))
                 .findFirst()
-                .orElse(to);
-        return Math.max(from, Math.min(to, firstBlocked));
+                .orElse(wanted);
+        return Math.max(from, Math.min(wanted, firstBlocked));
     }
 
-    private Plan<Void> planClaims(int size, int target) {
+    /** The controller of the StatefulSet may create a claim and its pod after the size was lowered. So a pod also proves that a claim was a member's. */
+    private Plan<Void> planMarks(int size, int target) {
         Plan<Void> plan = Plan.withoutStatus();
-        Predicate<V1PersistentVolumeClaim> kept =
-                claim -> MemberClaims.isMarked(claim) && !MemberClaims.isDeleting(claim);
-        for (V1PersistentVolumeClaim claim : claims.find(ordinal -> ordinal < Math.min(size, target), kept)) {
-            plan = plan.patch(claim, MemberClaims.toPatch(/* marked= */ false));
+        for (var entry : claims.byOrdinal().entries()) {
+            int ordinal = entry.getKey();
+            V1PersistentVolumeClaim claim = entry.getValue();
+            boolean wasMember = ordinal < present || pods.containsKey(ordinal);
+            if (ordinal < Math.min(size, target) && MemberClaims.isKept(claim)) {
+                plan = plan.patch(claim, MemberClaims.toPatch(null));
+            } else if (ordinal >= target
+                    && wasMember
+                    && !MemberClaims.hasLeft(claim)
+                    && !MemberClaims.isDeleting(claim)) {
+                plan = plan.patch(claim, MemberClaims.toPatch(MemberClaims.LEFT));
+            } else if (ordinal >= target && MemberClaims.isCurrent(claim)) {
+                plan = plan.patch(claim, MemberClaims.toPatch(MemberClaims.FOUND));
+            }
         }
-        for (V1PersistentVolumeClaim claim : claims.find(ordinal -> ordinal >= target, MemberClaims::isCurrent)) {
-            plan = plan.patch(claim, MemberClaims.toPatch(/* marked= */ true));
-        }
+        return plan;
+    }
+
+    private Plan<Void> planDeletions(int size) {
+        Plan<Void> plan = Plan.withoutStatus();
         if (policy == FormerClaims.DELETED
                 && live.filter(MemberPlanner::hasSeenItsSpec).isPresent()) {
-            int unused = Math.max(size, present);
-            for (V1PersistentVolumeClaim claim :
-                    claims.find(ordinal -> ordinal >= unused && !pods.contains(ordinal), kept)) {
+            for (V1PersistentVolumeClaim claim : claims.find(
+                    ordinal -> ordinal >= Math.max(size, present) && !pods.containsKey(ordinal),
+                    claim -> MemberClaims.hasLeft(claim) && !MemberClaims.isDeleting(claim))) {
                 plan = plan.deleteUnchanged(claim);
             }
         }
@@ -162,28 +292,28 @@ public final class MemberPlanner {
                 .equals(Optional.ofNullable(set.getMetadata().getGeneration()));
     }
 
-    /** The kept claims that stop a scale-up. */
-    private Optional<String> findObstacle(int size, boolean deletes) {
+    /** Describes the claims that stop a scale-up until a user acts. */
+    private Optional<String> findKeptClaims(int size, boolean deletesSoon) {
         List<V1PersistentVolumeClaim> kept = claims.find(
                 ordinal -> ordinal >= size && ordinal < wanted,
-                claim -> MemberClaims.isMarked(claim) && !MemberClaims.isDeleting(claim));
-        return kept.isEmpty() || deletes || policy == FormerClaims.REUSED
+                claim -> MemberClaims.isKept(claim) && !(deletesSoon && MemberClaims.hasLeft(claim)));
+        return kept.isEmpty() || policy == FormerClaims.REUSED
                 ? Optional.empty()
-                : Optional.of(
-                        "no new member would start on the data of a former one. Delete these claims, or remove their annotation "
-                                + MemberClaims.MARK + " to use their data: " + listNames(kept));
+                : Optional.of("no new member would start on old data. Delete these claims, or remove their annotation "
+                        + MemberClaims.MARK + " to use their data: " + listNames(kept));
     }
 
     private Optional<String> describeDeletions(int size) {
-        List<V1PersistentVolumeClaim> going = claims.find(
-                ordinal -> ordinal >= size && (ordinal < wanted || policy == FormerClaims.DELETED),
-                claim -> policy == FormerClaims.DELETED || MemberClaims.isDeleting(claim));
+        var going = new ArrayList<>(claims.find(
+                ordinal -> ordinal >= size, claim -> policy == FormerClaims.DELETED && MemberClaims.hasLeft(claim)));
+        going.addAll(claims.find(ordinal -> ordinal >= size && ordinal < wanted, MemberClaims::isDeleting));
         return going.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the claims of former members are gone: " + listNames(going));
     }
 
     private static String listNames(List<V1PersistentVolumeClaim> claims) {
-        return Texts.abbreviate(claims.stream().map(MemberClaims::name).toList());
+        return Texts.abbreviate(
+                claims.stream().map(MemberClaims::name).distinct().toList());
     }
 }

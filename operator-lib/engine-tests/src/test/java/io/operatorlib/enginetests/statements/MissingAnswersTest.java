@@ -112,6 +112,23 @@ class MissingAnswersTest {
         assertThat(apps.reconciled("a")).startsWith("True");
     }
 
+    @Test
+    void aPollThatIsNotDueIsNotCalledAndPrunesNothing() {
+        apps.start(polling()
+                .pollsOnlyWhen(Shards.class, seen -> !seen.spec().text().equals("off"), "the shards are on")
+                .reconcile(MissingAnswersTest::planClaims));
+        apps.declare("a", "");
+        String uid = findUidOfClaim();
+
+        shards = List.of();
+        apps.declare("a", "off");
+        assertThat(findUidOfClaim()).isEqualTo(uid);
+        assertThat(apps.reconciled("a")).startsWith("False Waiting").endsWith("not due until the shards are on");
+
+        apps.declare("a", "on");
+        assertThat(apps.has(V1PersistentVolumeClaim.class, "a-east")).isFalse();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRestartPrunesNothing(boolean expectsFailedPolls) {

@@ -359,6 +359,32 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         }
     }
 
+    /**
+     * Tells whether the plan has to wait for the state of the members, whose arrival causes a reconcile.
+     *
+     * <ol>
+     *   <li>It waits for a pending state, or each action and each restart would change the conditions.
+     *   <li>It waits instead of using an answer from before a change of the pods. A member can get data for as long as its pod runs.
+     * </ol>
+     */
+    public boolean awaitMembers(Observed<S, T> seen) {
+        if (controller.members().isEmpty() || seen.deleting()) {
+            return false;
+        }
+        var slot = new Slot(seen.meta().key(), controller.members().get().state());
+        ExternalState<?> state = seen.externalState(slot.type());
+        if (state instanceof ExternalState.Unknown<?> unknown) {
+            return unknown.pending();
+        }
+        boolean outdated =
+                !table.isCurrent(slot, state, fingerprintInputs(Objects.requireNonNull(polls.get(slot.type())), seen));
+        if (outdated) {
+            table.refresh(slot, scheduler.nanoTime() + SHORTEST_INTERVAL.toNanos());
+            gate.open();
+        }
+        return outdated;
+    }
+
     /** The state of members is polled faster while it changes. */
     private void noteChange(Slot slot, long now) {
         if (controller
@@ -546,7 +572,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private Optional<Polled> callIfDue(Poll poll, Observed<S, T> seen, SeenSecrets secrets) throws Exception {
         DeclaredPoll<S, T> declared = declarationOf(poll);
         if (!declared.inputs().isEmpty()) {
-            table.noteInputs(poll.slot, fingerprintInputs(declared, seen));
+            poll.inputs = fingerprintInputs(declared, seen);
             Optional<String> awaited = declared.findAwaited(seen);
             if (awaited.isPresent()) {
                 return awaited.map(Polled::notDue);

@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.polls;
 import static io.operatorlib.internal.engine.observe.Polled.AFTER_ACTION;
 import static io.operatorlib.internal.engine.observe.Polled.NOT_YET;
 
+import io.operatorlib.ExternalState;
 import io.operatorlib.ExternalState.Cause;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.engine.observe.Polled;
@@ -115,7 +116,7 @@ final class ExternalStateTable {
         private boolean refreshReports; // that poll causes a reconcile whatever it finds
         private @Nullable Long editedAt; // of the first edit that no poll has seen
         private long lastEdit; // or the beginning of the polls, or of the deletion
-        private @Nullable Object inputs; // the fingerprint that the last poll has seen
+        private @Nullable Object inputs; // the fingerprint that the poll of the shown state has seen
         private @Nullable Long changedAt;
         private boolean postponed;
         private int changedInputs; // in quick succession
@@ -309,23 +310,25 @@ final class ExternalStateTable {
         pollBy(entry, slot, now + CHANGING_INPUTS.delay(entry.changedInputs).toNanos());
     }
 
-    /** Stores the fingerprint of the inputs that the poll of a slot has observed. */
-    synchronized void noteInputs(Slot slot, Object fingerprint) {
-        var entry = entries.get(slot);
-        if (entry != null) {
-            entry.inputs = fingerprint;
-        }
-    }
-
-    /** Polls a slot at that time if its last poll has observed other inputs, and tells whether it has. */
+    /** Polls a slot at that time if its latest poll has observed other inputs, and tells whether it has. */
     synchronized boolean compareInputs(Slot slot, Object fingerprint, long at) {
         var entry = entries.get(slot);
-        if (entry == null || fingerprint.equals(entry.inputs) || (entry.inputs == null && entry.poll == null)) {
+        if (entry == null) {
+            return false;
+        }
+        Object latest = entry.poll == null ? entry.inputs : entry.poll.inputs;
+        if (fingerprint.equals(latest) || (latest == null && entry.poll == null)) {
             return false;
         }
         entry.ineffectiveActions = 0;
         pollBy(entry, slot, at);
         return true;
+    }
+
+    /** Tells whether a state is still the shown one, and its poll has observed these inputs. */
+    synchronized boolean isCurrent(Slot slot, ExternalState<?> state, Object fingerprint) {
+        var entry = entries.get(slot);
+        return entry != null && entry.shown.state().equals(state) && fingerprint.equals(entry.inputs);
     }
 
     /** Shortens the interval of a slot to half the time since this call, because one change of its state usually leads to the next. */
@@ -610,6 +613,7 @@ final class ExternalStateTable {
         boolean sameAgain = entry.shown.equals(AFTER_ACTION) && state.equals(entry.before);
         entry.shown = state;
         entry.spec = poll.spec;
+        entry.inputs = poll.inputs;
         entry.wasSlow = now - poll.began >= CallTimes.SLOW.toNanos();
         entry.failures = state.isError() ? entry.failures + 1 : 0;
         retryEarly(entry, poll.slot);

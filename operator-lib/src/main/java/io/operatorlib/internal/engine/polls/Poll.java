@@ -38,6 +38,9 @@ final class Poll {
     /** The fingerprint of the spec that the poll has seen. */
     volatile @Nullable Long spec;
 
+    /** That of its {@linkplain io.operatorlib.internal.declarations.PollInput inputs}. */
+    volatile @Nullable Object inputs;
+
     /** The bytes that the poll holds with its observation. */
     volatile long memory = ExtraMemory.OF_THREAD;
 

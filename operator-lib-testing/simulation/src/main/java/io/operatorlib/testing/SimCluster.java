@@ -90,6 +90,7 @@ public final class SimCluster {
     private final Map<String, Integer> takenAway = new TreeMap<>();
     private final Set<String> inUse = new HashSet<>();
     private List<KindRef> collected = List.of();
+    private Runnable onNewKind = () -> {};
 
     // see SimInternals
     final Caller operator;
@@ -145,6 +146,7 @@ public final class SimCluster {
         // each kind costs the garbage collector a thread, and Leases change all the time
         if (!creation.resource().equals("leases") && inUse.add(resource)) {
             collected = listKinds(kind -> inUse.contains(kind.resource()));
+            onNewKind.run();
         }
     }
 
@@ -294,6 +296,7 @@ public final class SimCluster {
                     SimCallers.GARBAGE_COLLECTOR,
                     ports -> new GarbageCollector(ports.kubeApi(), ports.scheduler(), () -> collected)
                             .deletingNamespaces(this::listKindsWithObjects)
+                            .toldOfKinds(wake -> onNewKind = wake)
                             .run());
         }
     }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,9 @@ public final class GarbageCollector {
     /** How late, at the most, a new kind is followed, and what failed is tried again. */
     private static final Duration TURN = Duration.ofSeconds(1);
 
+    /** The sleep of a collector that has nothing to do, and is told of new kinds. Any event ends it. */
+    private static final Duration IDLE = Duration.ofDays(1);
+
     /** Between two looks into a deleted namespace: long enough for an operator to see it terminate. */
     private static final Duration NAMESPACE_TURN = Duration.ofSeconds(2);
 
@@ -84,6 +88,8 @@ public final class GarbageCollector {
 
     private @Nullable NamespaceEmptier emptier;
 
+    private boolean toldOfKinds;
+
     private volatile boolean stopped;
 
     /** @param kinds the kinds that are to be collected now */
@@ -102,6 +108,17 @@ public final class GarbageCollector {
      */
     public GarbageCollector deletingNamespaces(Supplier<List<KindRef>> contents) {
         emptier = new NamespaceEmptier(client, scheduler, contents, NAMESPACE_TURN);
+        return this;
+    }
+
+    /**
+     * Lets this collector sleep while it has nothing to do, instead of looking for new kinds each second. Call it before {@link #run}.
+     *
+     * @param subscribe gets the function to call after each change of the kinds
+     */
+    public GarbageCollector toldOfKinds(Consumer<Runnable> subscribe) {
+        toldOfKinds = true;
+        subscribe.accept(gate::open);
         return this;
     }
 
@@ -125,7 +142,7 @@ public final class GarbageCollector {
                     collect();
                     unsettled = !done.isEmpty() || hasUnseenOwners();
                 }
-                if (!gate.await(ticket, TURN)) {
+                if (!gate.await(ticket, toldOfKinds && !unsettled ? IDLE : TURN)) {
                     done.clear();
                 }
             }

@@ -13,7 +13,7 @@
     <!-- further options for the manifest or the chart -->
     <options/>
     <!-- for the tests, which end before the optimizing compiler pays off -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:MetaspaceSize=256m</argLine>
   </properties>
 
   <dependencyManagement>

@@ -133,9 +133,11 @@ public final class FaultReport {
         if (failures().isEmpty()) {
             return this;
         }
-        var message = new StringBuilder(
-                "scenario \"" + scenario() + "\" failed in " + failures().size() + " of " + runs()
-                        + " runs with one fault each (" + moments().size() + " " + what() + ", seed " + seed() + ")");
+        String extent = results.endsAtFailure()
+                ? "a run with one fault, which ended the check"
+                : failures().size() + " of " + runs() + " runs with one fault each";
+        var message = new StringBuilder("scenario \"" + scenario() + "\" failed in " + extent + " ("
+                + moments().size() + " " + what() + ", seed " + seed() + ")");
         for (var failure : failures()
                 .subList(0, Math.min(InjectionRuns.DESCRIBED, failures().size()))) {
             var run = scenario() + "/" + seed() + "/" + failure.point();

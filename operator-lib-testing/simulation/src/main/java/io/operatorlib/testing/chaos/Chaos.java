@@ -1,14 +1,13 @@
 package io.operatorlib.testing.chaos;
 
 import io.operatorlib.internal.RealScheduler;
-import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.chaos.FaultFreeRuns.Timing;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
-import io.operatorlib.testing.internal.RunningCheck;
+import io.operatorlib.testing.internal.ParallelRuns;
 import io.operatorlib.testing.internal.Scenario;
 import io.operatorlib.testing.internal.injection.CrashPoints;
 import io.operatorlib.testing.internal.injection.MissedEvents;
@@ -25,10 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -71,9 +67,6 @@ public final class Chaos {
 
     /** How often faults of the operator are drawn, relative to others: they can hit many more moments. */
     private static final int OPERATOR_WEIGHT = 3;
-
-    /** Longer than any test takes. */
-    private static final Duration FOREVER = Duration.ofDays(1);
 
     private final ImmutableSettings settings;
 
@@ -329,7 +322,7 @@ public final class Chaos {
         var scheduler = new RealScheduler();
         long began = scheduler.nanoTime();
         var played = new ConcurrentSkipListMap<Integer, Played>();
-        inParallel(runs.size(), run -> {
+        ParallelRuns.play(runs.size(), run -> {
             var one = play(check, runs.get(run).seed(), runs.get(run).schedule());
             played.put(run, one);
             return one.result().failure().isEmpty();
@@ -340,34 +333,6 @@ public final class Chaos {
             }
         }
         return report(check, List.copyOf(played.values()), Duration.ofNanos(scheduler.nanoTime() - began));
-    }
-
-    /** Runs the numbers from 0, on as many threads as there are processors, until one returns false. */
-    static void inParallel(int count, IntPredicate run) {
-        var scheduler = new RealScheduler();
-        var next = new AtomicInteger();
-        Runnable progress = RunningCheck.countRuns(count);
-        var workers = new ArrayList<Scheduler.Task>();
-        var deaths = new ConcurrentLinkedQueue<Throwable>();
-        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            workers.add(scheduler.fork("chaos-" + i, () -> {
-                for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
-                    try {
-                        if (!run.test(number)) {
-                            next.set(count);
-                        }
-                        progress.run();
-                    } catch (Throwable e) {
-                        deaths.add(e);
-                        next.set(count);
-                    }
-                }
-            }));
-        }
-        workers.forEach(Chaos::join);
-        if (!deaths.isEmpty()) {
-            throw new AssertionError("a run has no result: " + deaths.peek(), deaths.peek());
-        }
     }
 
     /** The result of a seed. */
@@ -455,17 +420,5 @@ public final class Chaos {
                 simulated.stream().reduce(Duration.ZERO, Duration::plus),
                 realTime);
         return new CheckResult(report, limits);
-    }
-
-    private static void join(Scheduler.Task worker) {
-        try {
-            boolean ended = worker.join(FOREVER);
-            if (!ended) {
-                throw new IllegalStateException("a run still goes on after " + FOREVER.toDays() + " day");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted during the runs", e);
-        }
     }
 }

@@ -398,7 +398,7 @@ public final class ChaosScenario<W> {
      * @param reason why the operator need not pass it; the log repeats it
      */
     public ChaosScenario<W> withoutCheck(String check, String reason) {
-        return switchOff(findByName(check, "check", List.of(CheckName.values())), "check", reason);
+        return switchOff(CheckName.find(check, "check", List.of(CheckName.values())), "check", reason);
     }
 
     /**
@@ -418,16 +418,8 @@ public final class ChaosScenario<W> {
         }
         List<CheckName> rules =
                 Stream.of(CheckName.values()).filter(CheckName::isRule).toList();
-        var exemption = new Exemption(findByName(rule, "rule", rules), subject, reason);
+        var exemption = new Exemption(CheckName.find(rule, "rule", rules), subject, reason);
         return new ChaosScenario<>(parts.withExemptions(plus(parts.exemptions(), exemption)));
-    }
-
-    private static CheckName findByName(String name, String noun, List<CheckName> all) {
-        return all.stream()
-                .filter(one -> one.toString().equals(name))
-                .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only " + all));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import com.google.common.base.CaseFormat;
 import io.operatorlib.testing.internal.BlindSpot;
 import io.operatorlib.testing.internal.InjectionRuns;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,6 +49,38 @@ enum CheckName {
 
     boolean isRule() {
         return compareTo(DELETED_JOBS) <= 0;
+    }
+
+    /** The system property with the names of the only checks to run, between commas. */
+    static final String SELECTED = "operatorlib.chaos.checks";
+
+    /** The part of a budget that this check gets, relative to others. A check with several kinds of runs finds several kinds of bugs. */
+    int weight() {
+        return switch (this) {
+            case CRASH_POINTS, USER_ACTIONS, NEIGHBOURS -> 4;
+            case OUTAGES, SPEC_EDITS -> 2;
+            default -> 1;
+        };
+    }
+
+    /** The checks in {@link #SELECTED}, in their usual order; none if the property is not set. */
+    static List<CheckName> readSelected() {
+        return Stream.of(System.getProperty(SELECTED, "").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(name -> find(name, "check", List.of(values())))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** @param noun what all of these are, for the message of an unknown name */
+    static CheckName find(String name, String noun, List<CheckName> all) {
+        return all.stream()
+                .filter(one -> one.toString().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("there is no " + noun + " \"" + name + "\", only " + all));
     }
 
     /** The check whose failure has printed the replay option of this JVM; empty if there is none for the scenario. */

@@ -6,6 +6,7 @@ import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.ReplayCommand;
+import io.operatorlib.testing.internal.RunningCheck;
 import io.operatorlib.testing.internal.checks.ExternalDrift;
 import io.operatorlib.testing.internal.checks.ExternalNames;
 import io.operatorlib.testing.internal.checks.Outages;
@@ -82,7 +83,26 @@ final class CheckSuite<W> {
         return life.survey().unvalidated();
     }
 
+    /** A check that a user has asked for by its name is skipped if it does not apply, because no test at all would look like a success. */
+    Prepared prepareSelected(CheckName name) {
+        Prepared check = prepare(name);
+        return check instanceof Omitted omitted
+                ? new Applies(() -> Assumptions.abort("not run: " + omitted.reason()))
+                : check;
+    }
+
+    /** A run without faults that fails in the preparation fails only the check that needs it. */
     Prepared prepare(CheckName name) {
+        try {
+            return derive(name);
+        } catch (AssertionError e) {
+            return new Applies(() -> {
+                throw e;
+            });
+        }
+    }
+
+    private Prepared derive(CheckName name) {
         Optional<String> switchedOff = scenario.whyWithout(name);
         if (switchedOff.isPresent()) {
             return new Omitted("switched off: " + switchedOff.get());
@@ -184,14 +204,14 @@ final class CheckSuite<W> {
                 exemptions.stream().map(ChaosScenario.Exemption::subject).toList());
         return addRemark(
                 prepareTrials(rule, any -> source.apply(judge), whyNone),
-                exemptions.stream()
+                () -> exemptions.stream()
                         .map(one -> "; exempt: " + one.subject() + " (" + one.reason() + ")")
                         .collect(Collectors.joining()));
     }
 
-    private static Prepared addRemark(Prepared check, String remark) {
+    private static Prepared addRemark(Prepared check, Supplier<String> remark) {
         return check instanceof Applies applies
-                ? new Applies(() -> applies.test().get() + remark)
+                ? new Applies(() -> applies.test().get() + remark.get())
                 : check;
     }
 
@@ -224,7 +244,8 @@ final class CheckSuite<W> {
     }
 
     private static Prepared markSample(Prepared check) {
-        return addRemark(check, "; a sample, for all runs: " + ReplayCommand.with("-D" + InjectionRuns.EVERY + "=1"));
+        return addRemark(
+                check, () -> "; a sample, for all runs: " + ReplayCommand.with("-D" + InjectionRuns.EVERY + "=1"));
     }
 
     private Prepared prepareConversions() {
@@ -256,14 +277,24 @@ final class CheckSuite<W> {
     private Prepared report(Supplier<CheckResult> check) {
         return new Applies(() -> {
             CheckResult result = check.get();
-            ChaosReport report = result.report();
-            Assumptions.assumeTrue(
-                    report.seeds() > 0, () -> "not proven, because no run took place: " + report.missing());
+            requireRun(result.report().seeds(), result.report().missing());
             return result.summarize();
         });
     }
 
-    private static String summarize(FaultReport report) {
-        return report.orThrow().injected() + " faults at " + report.moments().size() + " " + report.what();
+    private String summarize(FaultReport report) {
+        int injected = report.orThrow().injected();
+        if (RunningCheck.isCutShort()) {
+            requireRun(injected, List.of());
+        }
+        return injected + " faults at " + report.moments().size() + " " + report.what();
+    }
+
+    private void requireRun(int runs, List<String> whyNot) {
+        if (runs == 0) {
+            Assumptions.assumeFalse(
+                    RunningCheck.isCutShort(), "not proven, because the budget was spent before its first run");
+            Assumptions.abort("not proven, because no run took place: " + whyNot);
+        }
     }
 }

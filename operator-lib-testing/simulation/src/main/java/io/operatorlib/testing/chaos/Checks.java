@@ -1,9 +1,8 @@
 package io.operatorlib.testing.chaos;
 
 import io.operatorlib.testing.internal.ReplayCommand;
-import io.operatorlib.testing.internal.RunningCheck;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.slf4j.Logger;
@@ -31,6 +30,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code missedEvents} and {@code overtakingEdits} take a sample, unless {@link Chaos#every} or {@code
  * -Doperatorlib.sim.every} selects their runs.
+ *
+ * <p>For a quick result, {@code -Doperatorlib.chaos.checks=crashPoints,outages} runs only those checks, and {@code
+ * -Doperatorlib.chaos.seconds=30} lets all checks share that much time.
  */
 public final class Checks {
     /** Each random run simulates half an hour, and needs runs without faults for its own order of edits. */
@@ -51,21 +53,18 @@ public final class Checks {
 
     /** The same with other settings, such as {@code Chaos.of(5).every(4)} for five random runs and a quarter of the others. */
     public static Stream<DynamicTest> tests(ChaosScenario<?> scenario, Chaos settings) {
-        String testClass = ReplayCommand.findTestClass();
+        List<CheckName> selected = CheckName.readSelected();
+        var queue = new CheckQueue(
+                ReplayCommand.findTestClass(),
+                scenario.name(),
+                Runtime.getRuntime().availableProcessors(),
+                CheckQueue.readBudget());
         var suite = new CheckSuite<>(scenario, settings);
         suite.listUnvalidated()
                 .forEach(resource -> LOG.info("not validated scenario={} resource={}", scenario, resource));
-        var tests = new ArrayList<DynamicTest>();
-        for (CheckName name :
-                CheckName.findReplayed(scenario.name()).map(List::of).orElse(List.of(CheckName.values()))) {
-            CheckSuite.Prepared check = suite.prepare(name);
-            var running = new RunningCheck(testClass, scenario.name(), name.toString());
-            if (check instanceof CheckSuite.Applies applies) {
-                tests.add(DynamicTest.dynamicTest(name.toString(), () -> running.run(applies.test())));
-            } else if (check instanceof CheckSuite.Omitted omitted) {
-                running.leaveOut(omitted.reason());
-            }
-        }
-        return tests.stream();
+        Optional<CheckName> replayed = CheckName.findReplayed(scenario.name());
+        return replayed.isPresent() || selected.isEmpty()
+                ? queue.tests(replayed.map(List::of).orElse(List.of(CheckName.values())), suite::prepare)
+                : queue.tests(selected, suite::prepareSelected);
     }
 }

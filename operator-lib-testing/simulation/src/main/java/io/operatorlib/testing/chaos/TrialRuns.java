@@ -6,7 +6,9 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.InjectionRuns;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.OperatorErrors;
+import io.operatorlib.testing.internal.ParallelRuns;
 import io.operatorlib.testing.internal.ReplayCommand;
+import io.operatorlib.testing.internal.RunningCheck;
 import io.operatorlib.testing.internal.state.State;
 import io.operatorlib.testing.internal.trials.ScenarioSteps;
 import io.operatorlib.testing.internal.trials.Stage;
@@ -64,18 +66,29 @@ final class TrialRuns<W> {
         this.set = set;
         this.scenario = scenario.convergesWithin(scenario.convergence().plus(set.delay()))
                 .afterFixture((sim, cluster) -> cluster.collectGarbage());
-        this.reference = new Check<>(
-                scenario.name(),
-                this.scenario.afterFixture((sim, cluster) -> sim.pass(Stage.STARTUP)),
-                List.of(FaultFreeRuns.Timing.SETTLED));
+        this.reference =
+                scenario.wholeLife().map(WholeLife::referenceOfTrials).orElseGet(() -> createReference(this.scenario));
         this.every = Integer.getInteger(InjectionRuns.EVERY, every);
         this.folder = folder;
+    }
+
+    /** The runs without faults for trials, which let the operator start before the setup. */
+    static <W> Check<W> createReference(ChaosScenario<W> scenario) {
+        return new Check<>(
+                scenario.name(),
+                scenario.afterFixture((sim, cluster) -> sim.pass(Stage.STARTUP)),
+                List.of(FaultFreeRuns.Timing.SETTLED));
     }
 
     CheckResult play() {
         CheckResult sample = playSample(every);
         // a sample can have only trials that turn out to be impossible
-        return sample.report().seeds() == 0 && every > 1 && scenario.wholeLife().isPresent() ? playSample(1) : sample;
+        return sample.report().seeds() == 0
+                        && every > 1
+                        && scenario.wholeLife().isPresent()
+                        && !RunningCheck.isCutShort()
+                ? playSample(1)
+                : sample;
     }
 
     private CheckResult playSample(int stride) {
@@ -90,16 +103,17 @@ final class TrialRuns<W> {
                 stride,
                 missing);
         var results = new ConcurrentSkipListMap<Integer, Result>();
-        Chaos.inParallel(planned.size(), i -> {
-            results.put(i, play(planned.get(i).trial().play(), null));
-            return true;
+        ParallelRuns.play(planned.size(), i -> planned.get(i).kind(), i -> {
+            Result result = play(planned.get(i).trial().play(), null);
+            results.put(i, result);
+            return result.run().failure().isEmpty();
         });
         var failed = new LinkedHashMap<Enum<?>, Planned>();
         var times = new TreeMap<String, Integer>();
         var rows = new ArrayList<String>();
-        for (int i = 0; i < planned.size(); i++) {
-            Planned one = planned.get(i);
-            Result result = Objects.requireNonNull(results.get(i), "a run has ended its thread");
+        for (var played : results.entrySet()) {
+            Planned one = planned.get(played.getKey());
+            Result result = played.getValue();
             if (result.run().failure().isPresent()) {
                 failed.putIfAbsent(one.kind(), one);
             } else if (result.impossible().isPresent()) {

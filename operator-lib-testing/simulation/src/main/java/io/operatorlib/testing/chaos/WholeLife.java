@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
 import io.operatorlib.testing.internal.MutedLogs;
 import io.operatorlib.testing.internal.trials.Survey;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** What all {@link Checks} of one scenario share: its undisturbed run, and its runs without faults. Safe for use by several threads. */
@@ -14,6 +16,7 @@ final class WholeLife<W> {
     private final ChaosScenario<W> scenario;
     private final Survey survey;
     private final FinalDeletion<W> deletion;
+    private final Supplier<Check<W>> referenceOfTrials = Suppliers.memoize(() -> TrialRuns.createReference(scenario()));
     private final Map<FaultFreeRuns.Timing, FaultFreeRuns<W>> faultFree = new ConcurrentHashMap<>();
     private final Map<List<String>, Boolean> startsFresh = new ConcurrentHashMap<>();
 
@@ -33,6 +36,10 @@ final class WholeLife<W> {
 
     FinalDeletion<W> deletion() {
         return deletion;
+    }
+
+    Check<W> referenceOfTrials() {
+        return referenceOfTrials.get();
     }
 
     FaultFreeRuns<W> faultFree(FaultFreeRuns.Timing timing) {

@@ -4,7 +4,11 @@ import io.operatorlib.testing.FaultReport;
 import java.time.Duration;
 import java.util.List;
 
-/** What {@link InjectionRuns} have found. The methods of {@link FaultReport} describe the components. */
+/**
+ * What {@link InjectionRuns} have found. The methods of {@link FaultReport} describe the other components.
+ *
+ * @param endsAtFailure whether the first failure has ended the runs
+ */
 public record InjectionResults(
         String scenario,
         long seed,
@@ -13,6 +17,7 @@ public record InjectionResults(
         int ways,
         int runs,
         List<FaultReport.Failure> failures,
+        boolean endsAtFailure,
         long steps,
         Duration virtualTime,
         Duration realTime) {

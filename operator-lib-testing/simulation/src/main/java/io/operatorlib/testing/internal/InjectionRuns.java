@@ -13,15 +13,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * Runs a scenario with one seed: first without faults, to find the points at which faults can be injected, and then once for
  * each of these points.
  *
- * <p>If the scenario marks {@link Stages}, points share runs first. The points of a shared run that fails, and those that
- * it does not reach, then run alone. So each reported failure has one fault, and can be replayed.
+ * <p>If the scenario marks {@link Stages}, points share runs, and the first failure ends the search. The points of a shared run that
+ * fails then run alone, so the reported failure has one fault, and can be replayed. Those that it does not reach share further runs.
  */
 public final class InjectionRuns {
     /** The system property that runs one injection point only and writes its event log to a file: {@code scenario/seed/number:WAY}. */
@@ -64,6 +65,12 @@ public final class InjectionRuns {
     private final AtomicInteger incomplete = new AtomicInteger();
     private final AtomicLong steps = new AtomicLong();
     private final AtomicLong virtualNanos = new AtomicLong();
+    private final Queue<SimThreads> spareThreads = new ConcurrentLinkedQueue<>();
+    private final Set<InjectionPoint> tried = ConcurrentHashMap.newKeySet();
+
+    /** By the numbers of their runs. */
+    private final NavigableMap<Integer, FaultReport.Failure> failures = new ConcurrentSkipListMap<>();
+
     private Journal faultFreeJournal = new Journal();
     private Stages faultFreeStages = new Stages();
 
@@ -129,15 +136,22 @@ public final class InjectionRuns {
                     .mapToObj(i -> points.get(i * count / most * ways + i % ways))
                     .toList());
         }
-        var failures = playAlone(sharesRuns() ? playShared(points) : points, moments.all());
+        boolean endsEarly = faultFreeStages.areMarked() && points.size() > 1;
+        if (sharesRuns() && endsEarly) {
+            playShared(points, moments.all());
+        } else {
+            ParallelRuns.play(points.size(), run -> playAlone(run, points.get(run), moments.all()) || !endsEarly);
+        }
+        spareThreads.forEach(SimThreads::close);
         var results = new InjectionResults(
                 name,
                 seed,
                 what,
                 moments.all().subList(moments.before(), moments.all().size()),
                 ways,
-                points.size() - incomplete.get(),
-                failures,
+                tried.size() - incomplete.get(),
+                endsEarly ? failures.values().stream().limit(1).toList() : listFailuresByPoint(),
+                endsEarly,
                 steps.get(),
                 Duration.ofNanos(virtualNanos.get()),
                 Duration.ofNanos(System.nanoTime() - begin));
@@ -163,8 +177,7 @@ public final class InjectionRuns {
 
     private Moments faultFree(Function<Sim, Moments> of) {
         var moments = new ArrayList<Moments>(1);
-        var threads = new SimThreads();
-        var failure = play(threads, Optional.empty(), Map.of(), sim -> {
+        var failure = play(Optional.empty(), List.of(), sim -> {
             moments.add(of.apply(sim));
             faultFreeJournal = SimInternals.journal(sim);
             faultFreeStages = SimInternals.stages(sim);
@@ -177,7 +190,6 @@ public final class InjectionRuns {
                     "scenario \"" + name + "\" fails without any fault, seed " + seed + ": " + String.join("\n", lines),
                     null);
         }
-        threads.close();
         return moments.get(0);
     }
 
@@ -189,71 +201,49 @@ public final class InjectionRuns {
         return runs.equals("shared");
     }
 
-    /** Returns the points that still need a run of their own. */
-    private List<InjectionPoint> playShared(List<InjectionPoint> points) {
-        Set<InjectionPoint> passed = ConcurrentHashMap.newKeySet();
-        inParallel(faultFreeStages.share(points), (threads, faults) -> {
-            var reached = new ArrayList<InjectionPoint>();
-            var failure = play(
-                    threads,
-                    Optional.empty(),
-                    faults,
-                    sim -> reached.addAll(SimInternals.stages(sim).reached()));
-            if (failure.isEmpty()) {
-                passed.addAll(reached);
-            }
-            return failure.isEmpty();
-        });
-        return points.stream().filter(point -> !passed.contains(point)).toList();
+    /** Ends, because a shared run is the run without faults until its first point, and so reaches at least that. */
+    private void playShared(List<InjectionPoint> points, List<String> moments) {
+        List<InjectionPoint> left = points;
+        while (!left.isEmpty() && failures.isEmpty() && !RunningCheck.isCutShort()) {
+            List<List<InjectionPoint>> runs = new Pools(faultFreeStages).distribute(left);
+            ParallelRuns.play(runs.size(), run -> playTogether(run, runs.get(run), moments));
+            int planned = left.size();
+            left = left.stream().filter(point -> !tried.contains(point)).toList();
+            RunningCheck.logShared(runs.size(), planned, planned - left.size());
+        }
     }
 
-    private List<FaultReport.Failure> playAlone(List<InjectionPoint> points, List<String> moments) {
-        var failures = new ConcurrentLinkedQueue<FaultReport.Failure>();
-        inParallel(points, (threads, point) -> {
-            var failure = play(threads, Optional.of(point), Map.of(), sim -> {});
-            if (failure.isPresent()) {
-                String moment = faultFreeJournal.generated().conceal(moments.get(point.number() - 1));
-                failures.add(new FaultReport.Failure(point, moment, failure.get()));
-            }
-            return failure.isEmpty();
-        });
-        return failures.stream()
+    private boolean playTogether(int run, List<InjectionPoint> points, List<String> moments) {
+        var reached = new ArrayList<InjectionPoint>();
+        if (points.size() > 1
+                && play(
+                                Optional.empty(),
+                                points,
+                                sim -> reached.addAll(SimInternals.stages(sim).reached()))
+                        .isEmpty()
+                && !reached.isEmpty()) {
+            tried.addAll(reached);
+            return true;
+        }
+        return points.stream().allMatch(point -> playAlone(run, point, moments));
+    }
+
+    private boolean playAlone(int run, InjectionPoint point, List<String> moments) {
+        Optional<String> failure = play(Optional.of(point), List.of(), sim -> {});
+        tried.add(point);
+        if (failure.isPresent()) {
+            String moment = faultFreeJournal.generated().conceal(moments.get(point.number() - 1));
+            failures.put(run, new FaultReport.Failure(point, moment, failure.get()));
+        }
+        return failure.isEmpty();
+    }
+
+    private List<FaultReport.Failure> listFailuresByPoint() {
+        return failures.values().stream()
                 .sorted(Comparator.comparing(
                                 (FaultReport.Failure failure) -> failure.point().number())
                         .thenComparing(failure -> failure.point().toString()))
                 .toList();
-    }
-
-    private <R> void inParallel(List<R> runs, BiPredicate<SimThreads, R> passes) {
-        var queue = new ConcurrentLinkedQueue<>(runs);
-        Runnable progress = RunningCheck.countRuns(runs.size());
-        var workers = new ArrayList<Thread>();
-        var deaths = new ConcurrentLinkedQueue<Throwable>();
-        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            var worker = new Thread(() -> playAll(queue, passes, progress), "injection-" + i);
-            worker.setDaemon(true);
-            worker.setUncaughtExceptionHandler((thread, e) -> deaths.add(e));
-            worker.start();
-            workers.add(worker);
-        }
-        workers.forEach(InjectionRuns::join);
-        if (!deaths.isEmpty()) {
-            throw new SimulationFailure(
-                    Invariants.PROGRESS,
-                    "a run of scenario \"" + name + "\" has no result: " + deaths.peek(),
-                    deaths.peek());
-        }
-    }
-
-    private static <R> void playAll(Queue<R> runs, BiPredicate<SimThreads, R> passes, Runnable progress) {
-        var threads = new SimThreads();
-        for (R run = runs.poll(); run != null; run = runs.poll()) {
-            if (!passes.test(threads, run)) {
-                threads = new SimThreads();
-            }
-            progress.run();
-        }
-        threads.close();
     }
 
     /**
@@ -262,25 +252,23 @@ public final class InjectionRuns {
      * @param read reads the simulation after a successful run
      * @return why the run failed; empty if it succeeded
      */
-    private Optional<String> play(
-            SimThreads threads,
-            Optional<InjectionPoint> point,
-            Map<Stages.Place, InjectionPoint> shared,
-            Consumer<Sim> read) {
-        return MutedLogs.during(() -> playOnce(threads, point, shared, read));
+    private Optional<String> play(Optional<InjectionPoint> point, List<InjectionPoint> shared, Consumer<Sim> read) {
+        SimThreads threads = Objects.requireNonNullElseGet(spareThreads.poll(), SimThreads::new);
+        Optional<String> failure = MutedLogs.during(() -> playOnce(threads, point, shared, read));
+        if (failure.isEmpty()) {
+            spareThreads.add(threads); // a thread of a failed run may be blocked
+        }
+        return failure;
     }
 
     private Optional<String> playOnce(
-            SimThreads threads,
-            Optional<InjectionPoint> point,
-            Map<Stages.Place, InjectionPoint> shared,
-            Consumer<Sim> read) {
+            SimThreads threads, Optional<InjectionPoint> point, List<InjectionPoint> shared, Consumer<Sim> read) {
         boolean logged = replayed()
                 .filter(wanted -> point.isPresent() || wanted.equals(NO_FAULT))
                 .isPresent();
         var events = new ArrayList<String>();
         var sim = start.run(threads, seed, point, logged ? events::add : null);
-        SimInternals.stages(sim).plan(shared);
+        SimInternals.stages(sim).plan(shared, faultFreeStages);
         @Nullable String failure = null;
         try {
             scenario.play(sim);
@@ -343,14 +331,5 @@ public final class InjectionRuns {
         var wanted = System.getProperty(REPLAY, "");
         var prefix = name + "/" + seed + "/";
         return wanted.startsWith(prefix) ? Optional.of(wanted.substring(prefix.length())) : Optional.empty();
-    }
-
-    private static void join(Thread worker) {
-        try {
-            worker.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted during the runs", e);
-        }
     }
 }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * The dynamic test that a thread runs. Its stack does not show the test's class, and static methods such as {@code
  * CrashPoints.of} have no other connection with their test.
  */
-public record RunningCheck(String testClass, String scenario, String check) {
+public record RunningCheck(String testClass, String scenario, String check, Cores.Turn turn) {
     private static final Logger LOG = LoggerFactory.getLogger("io.operatorlib.testing.chaos.Checks");
 
     /** After this time without output, a person wonders whether a test hangs. */
@@ -22,20 +22,42 @@ public record RunningCheck(String testClass, String scenario, String check) {
 
     private static final ThreadLocal<RunningCheck> OF_THREAD = new ThreadLocal<>();
 
-    /** Runs the check, and logs the summary that it returns. */
-    public void run(Supplier<String> body) {
+    /** Waits for a processor, runs the check, and returns its summary. */
+    public String run(Supplier<String> body) {
         OF_THREAD.set(this);
         try {
-            String summary = body.get();
-            LOG.info("passed scenario={} check={} result=\"{}\"", scenario, check, summary);
+            turn.await();
+            return body.get();
         } finally {
+            turn.end();
             OF_THREAD.remove();
         }
     }
 
-    /** Logs that the check has nothing to test. */
-    public void leaveOut(String reason) {
+    public static void logPassed(String scenario, String check, String summary) {
+        LOG.info("passed scenario={} check={} result=\"{}\"", scenario, check, summary);
+    }
+
+    /** Logs that a check has nothing to test. */
+    public static void logNotRun(String scenario, String check, String reason) {
         LOG.info("not run scenario={} check={} reason=\"{}\"", scenario, check, reason);
+    }
+
+    /** Logs how well the points of this thread's check have shared their runs. */
+    static void logShared(int runs, int points, int reached) {
+        current()
+                .ifPresent(one -> LOG.debug(
+                        "shared scenario={} check={} runs={} points={} reached={}",
+                        one.scenario,
+                        one.check,
+                        runs,
+                        points,
+                        reached));
+    }
+
+    /** Whether the budget has left out a run of this thread's check. */
+    public static boolean isCutShort() {
+        return current().filter(one -> one.turn.share().leftOut() > 0).isPresent();
     }
 
     static Optional<RunningCheck> current() {
@@ -43,7 +65,7 @@ public record RunningCheck(String testClass, String scenario, String check) {
     }
 
     /** Returns a counter that any thread calls after each of that many runs. It logs the progress of this thread's check. */
-    public static Runnable countRuns(int total) {
+    static Runnable countRuns(int total) {
         return countRuns(total, new RealScheduler()::nanoTime);
     }
 

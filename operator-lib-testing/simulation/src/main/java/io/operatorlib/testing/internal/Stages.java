@@ -1,16 +1,21 @@
 package io.operatorlib.testing.internal;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.InjectionPoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
 /**
  * The stages of one run: the setup, each edit, and the deletion. The operator rests between two stages, so a <em>shared
- * run</em> can inject one fault in each. A run that marks no stages shares nothing.
+ * run</em> can inject faults in each, as {@link Pools} has planned them. A run that marks no stages shares nothing.
  */
 public final class Stages {
     /** Names an effect or a watch event. A fault in an earlier stage shifts its number, but not this name. */
@@ -19,11 +24,21 @@ public final class Stages {
     /** Stands for the steady state of an operator with periodic work, in which no fault is injected. */
     private static final int IDLE = -1;
 
+    /** The timeout of a fenced write is what remains of the Lease, so it differs after any fault. */
+    private static final Pattern TIMEOUT = Pattern.compile("timeout=\\d+ms");
+
+    private static final Pattern EVENT = Pattern.compile("[A-Z]+ /[^?]*/events(/[^/?]+)?(\\?.*)?");
+
     private final List<Place> effects = new ArrayList<>();
     private final List<Place> events = new ArrayList<>();
     private final Map<String, Integer> occurrences = new HashMap<>();
     private final List<InjectionPoint> reached = new ArrayList<>();
-    private Map<Place, InjectionPoint> planned = Map.of();
+    private final ListMultimap<Place, InjectionPoint> planned = ArrayListMultimap.create();
+
+    /** The events that the API server does not know at the planned stale restarts. */
+    private final ListMultimap<Place, BlindSpot> unknown = ArrayListMultimap.create();
+
+    private final Map<BlindSpot, Long> staleRevisions = new HashMap<>();
     private int stage;
     private boolean idle;
     private int eventsBeforeLastStage;
@@ -47,52 +62,88 @@ public final class Stages {
     }
 
     /** Counts an effect of the operator, and returns the fault that a shared run has for it. */
-    public Optional<CrashPoint> reachEffect(String what) {
-        return reach(effects, what).map(CrashPoint.class::cast);
+    public Optional<CrashPoint> reachEffect(String effect) {
+        String what = TIMEOUT.matcher(effect).replaceFirst("");
+        Optional<CrashPoint> point = takeFault(count(effects, what)).map(CrashPoint.class::cast);
+        if (point.filter(crash -> crash.moment() == CrashPoint.Moment.BEFORE).isPresent()) {
+            occurrences.merge(what, -1, Integer::sum); // the second attempt has the same name
+        }
+        point.ifPresent(reached::add);
+        return point;
     }
 
     /** The same for a watch event. */
-    public Optional<BlindSpot> reachEvent(String what) {
-        return reach(events, what).map(BlindSpot.class::cast);
-    }
-
-    private Optional<InjectionPoint> reach(List<Place> places, String what) {
-        var place = new Place(idle ? IDLE : stage, what, occurrences.merge(what, 1, Integer::sum));
-        places.add(place);
-        Optional<InjectionPoint> point = Optional.ofNullable(planned.get(place));
+    public Optional<BlindSpot> reachEvent(String what, OptionalLong revision) {
+        Place place = count(events, what);
+        revision.ifPresent(own -> unknown.get(place).forEach(stale -> staleRevisions.put(stale, own - 1)));
+        Optional<BlindSpot> point = takeFault(place)
+                .map(BlindSpot.class::cast)
+                .filter(missed -> !missed.way().stale() || staleRevisions.containsKey(missed));
         point.ifPresent(reached::add);
         return point;
+    }
+
+    /** The revision of the API server at a stale restart that {@link #reachEvent} has returned. */
+    public long staleRevision(BlindSpot restart) {
+        return Objects.requireNonNull(staleRevisions.get(restart));
+    }
+
+    private Place count(List<Place> places, String what) {
+        var place = new Place(idle ? IDLE : stage, what, occurrences.merge(what, 1, Integer::sum));
+        places.add(place);
+        return place;
+    }
+
+    private Optional<InjectionPoint> takeFault(Place place) {
+        return planned.containsKey(place) ? Optional.of(planned.get(place).remove(0)) : Optional.empty();
     }
 
     private Place locate(InjectionPoint point) {
         return (point instanceof BlindSpot ? events : effects).get(point.number() - 1);
     }
 
+    /** A stale restart takes place some events after its own. */
+    private Place locateFault(InjectionPoint point) {
+        return point instanceof BlindSpot missed && missed.way().stale()
+                ? events.get(missed.restart() - 1)
+                : locate(point);
+    }
+
     boolean isIdleAt(InjectionPoint point) {
         return locate(point).stage() == IDLE;
     }
 
-    /** Distributes the points of this fault-free run over shared runs. Points that would be alone are left out. */
-    List<Map<Place, InjectionPoint>> share(List<InjectionPoint> points) {
-        var runs = new ArrayList<Map<Place, InjectionPoint>>();
-        var taken = new HashMap<Integer, Integer>();
-        for (InjectionPoint point : points) {
-            // a pair of faults and a stale restart can span several stages
-            if (point instanceof CrashPoint || (point instanceof BlindSpot missed && missed.restart() == 0)) {
-                int run = taken.merge(locate(point).stage(), 1, Integer::sum) - 1;
-                if (run == runs.size()) {
-                    runs.add(new HashMap<>());
-                }
-                runs.get(run).put(locate(point), point);
-            }
-        }
-        runs.removeIf(run -> run.size() == 1);
-        return runs;
+    boolean areMarked() {
+        return stage > 0;
     }
 
-    /** Makes this a shared run. */
-    void plan(Map<Place, InjectionPoint> faults) {
-        planned = faults;
+    /** The second fault of a pair has no place in a run without faults. */
+    boolean canShare(InjectionPoint point) {
+        return !(point instanceof CrashPair) && stageOf(point) != IDLE;
+    }
+
+    int stageOf(InjectionPoint point) {
+        return locateFault(point).stage();
+    }
+
+    /** Whether the effect with this number is the first of its stage. */
+    boolean beginsStage(int effect) {
+        return effect == 1
+                || effects.get(effect - 2).stage() != effects.get(effect - 1).stage();
+    }
+
+    boolean writesEvent(int effect) {
+        return EVENT.matcher(effects.get(effect - 1).what()).matches();
+    }
+
+    /** Makes this a shared run, with these points of a run without faults, in their order. */
+    void plan(List<InjectionPoint> points, Stages faultFree) {
+        for (InjectionPoint point : points) {
+            planned.put(faultFree.locateFault(point), point);
+            if (point instanceof BlindSpot missed && missed.way().stale()) {
+                unknown.put(faultFree.locate(point), missed);
+            }
+        }
     }
 
     /** The planned faults that were injected. */

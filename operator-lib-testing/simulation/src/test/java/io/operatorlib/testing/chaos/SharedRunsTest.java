@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 
-/** Shared runs report what single runs report, and their failures can be replayed. */
+/** Shared runs save time, and report a failure with one fault, which can be replayed. */
 @LargeOnly
 @Isolated("sets system properties")
 class SharedRunsTest {
@@ -44,20 +44,19 @@ class SharedRunsTest {
         int single = runs.get();
 
         assertThat(findFailure(check, Bug.NONE, InjectionRuns.RUNS, "shared")).isEmpty();
-        assertThat(runs.get()).isLessThan(single * 9 / 10);
+        assertThat(runs.get()).isLessThan(single * 2 / 3);
     }
 
     @Test
-    void aFailureIsThatOfSingleRunsAndItsCommandReplaysIt() {
+    void aFailureIsThatOfASingleRunAndItsCommandReplaysIt() {
         String shared = findFailure("crashPoints", Bug.UNKNOWN_IS_REMOVED, InjectionRuns.RUNS, "shared")
                 .orElseThrow();
         String point = shared.replaceFirst("(?s).*?replay='([^']+)'.*", "$1");
 
-        assertThat(findFailure("crashPoints", Bug.UNKNOWN_IS_REMOVED, InjectionRuns.RUNS, "single"))
-                .contains(shared);
         assertThat(findFailure("crashPoints", Bug.UNKNOWN_IS_REMOVED, InjectionRuns.REPLAY, point)
                         .orElseThrow())
-                .contains("failed in 1 of 1 runs");
+                .contains("failed in 1 of 1 runs")
+                .contains(shared.lines().skip(1).toList());
     }
 
     @ParameterizedTest

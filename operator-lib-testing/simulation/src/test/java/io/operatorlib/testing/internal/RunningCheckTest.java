@@ -22,13 +22,16 @@ class RunningCheckTest {
         logger.addAppender(lines);
         logger.setLevel(Level.INFO);
         try {
-            new RunningCheck("ShopTest", "shop", "outages").run(() -> {
-                var nanos = new AtomicLong();
-                Runnable progress = RunningCheck.countRuns(
-                        5, () -> nanos.getAndAdd(Duration.ofSeconds(6).toNanos()));
-                IntStream.range(0, 5).forEach(run -> progress.run());
-                return "5 runs";
-            });
+            String summary = new RunningCheck(
+                            "ShopTest", "shop", "outages", Cores.forOneCheck().request())
+                    .run(() -> {
+                        var nanos = new AtomicLong();
+                        Runnable progress = RunningCheck.countRuns(
+                                5, () -> nanos.getAndAdd(Duration.ofSeconds(6).toNanos()));
+                        IntStream.range(0, 5).forEach(run -> progress.run());
+                        return "5 runs";
+                    });
+            RunningCheck.logPassed("shop", "outages", summary);
         } finally {
             logger.detachAppender(lines);
             logger.setLevel(null);

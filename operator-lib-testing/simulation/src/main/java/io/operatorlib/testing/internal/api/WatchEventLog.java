@@ -80,8 +80,11 @@ public final class WatchEventLog {
     Optional<BlindSpot.Way> count(ProcessRun receiver, WatchEvent event) {
         seen.add(event.toString());
         repeated.heard(event);
-        Optional<BlindSpot> shared = kernel.stages().reachEvent(event.type() + " " + event.object());
+        Optional<BlindSpot> shared = kernel.stages().reachEvent(event.type() + " " + event.object(), event.revision());
         if (missed.isEmpty()) {
+            shared.filter(WatchEventLog::restarts)
+                    .ifPresent(point -> restart(
+                            receiver, new ApiFault.OldView(kernel.stages().staleRevision(point))));
             return shared.map(BlindSpot::way);
         }
         var point = missed.get();

@@ -95,9 +95,12 @@ public final class Edits {
             Judge judge, BiPredicate<Edit, Phase> selected, BiFunction<Edit, Reaction, Stream<Violation>> rule) {
         return planned.stream()
                 .filter(one -> selected.test(one.edit(), one.edit().start()))
-                .map(one -> new Trial(
-                        one.description(),
-                        stage -> play(stage, one, judge, reaction -> rule.apply(one.edit(), reaction))))
+                .map(one -> new Trial(one.description(), stage -> {
+                    // another rule may be playing this edit now
+                    synchronized (one) {
+                        play(stage, one, judge, reaction -> rule.apply(one.edit(), reaction));
+                    }
+                }))
                 .toList();
     }
 

@@ -29,6 +29,7 @@ import io.operatorlib.testing.internal.rules.MountedFiles;
 import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
 import io.operatorlib.testing.internal.rules.RepeatedEdits;
 import io.operatorlib.testing.internal.rules.StartOrder;
+import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import io.operatorlib.testing.internal.users.ChangedVariables;
@@ -91,7 +92,7 @@ final class CheckSuite<W> {
                 : check;
     }
 
-    /** A run without faults that fails in the preparation fails only the check that needs it. */
+    /** A failure in the preparation of a check fails only that check. */
     Prepared prepare(CheckName name) {
         try {
             return derive(name);
@@ -171,29 +172,32 @@ final class CheckSuite<W> {
                 edits == 0
                         ? new Omitted("it needs an edit")
                         : life.canStartFresh()
-                                ? report(() -> chaos.playFreshStarts(scenario))
+                                ? report(name, () -> chaos.playFreshStarts(scenario))
                                 : new Omitted(NO_FRESH_START);
             case EDITED_REFERENCES -> prepareReferenceEdits();
             case EARLY_DELETIONS -> prepareTrials(name, this::deriveEarlyDeletions, "no resource has a finalizer");
             case USER_ACTIONS ->
-                report(() -> chaos.trials(
-                                scenario,
-                                TrialSet.ofUserActions()
-                                        .plus(UserAction.VARIABLE_CHANGED, ChangedVariables::ofReferences))
-                        .play());
-            case OUTAGES ->
-                prepareTrials(name, this::deriveOutages, "the operator makes no external call through SimPorts");
+                report(
+                        name,
+                        () -> chaos.trials(
+                                        scenario,
+                                        TrialSet.ofUserActions()
+                                                .plus(UserAction.VARIABLE_CHANGED, ChangedVariables::ofReferences))
+                                .play());
+            case OUTAGES -> prepareOutages();
             case NEIGHBOURS ->
-                report(() -> chaos.trials(
-                                scenario,
-                                TrialSet.ofNeighbours()
-                                        .plus(Neighbour.SECOND_RESOURCE, ExternalNames::namesakes)
-                                        .plus(Neighbour.SECOND_RESOURCE, ExternalNames::prefixes))
-                        .play());
+                report(
+                        name,
+                        () -> chaos.trials(
+                                        scenario,
+                                        TrialSet.ofNeighbours()
+                                                .plus(Neighbour.SECOND_RESOURCE, ExternalNames::namesakes)
+                                                .plus(Neighbour.SECOND_RESOURCE, ExternalNames::prefixes))
+                                .play());
             case CRASH_POINTS -> new Applies(() -> summarize(chaos.crashPoints(scenario)));
             case MISSED_EVENTS -> prepareMissedEvents();
             case OVERTAKING_EDITS -> edits < 2 ? new Omitted("it needs two edits") : prepareOvertakingEdits();
-            case RANDOM_FAULTS -> report(() -> chaos.playRandomFaults(scenario));
+            case RANDOM_FAULTS -> report(name, () -> chaos.playRandomFaults(scenario));
         };
     }
 
@@ -223,11 +227,28 @@ final class CheckSuite<W> {
         return trials;
     }
 
-    private List<Trial> deriveOutages(Survey survey) {
-        return Outages.trials(
-                survey,
-                life.deletion().countExternalWrites(),
-                survey.dependencies().asksExternal());
+    /** All checks of external systems need their calls to go through {@code SimPorts}. This one fails for all of them if they do not. */
+    private Prepared prepareOutages() {
+        Dependencies used = life.survey().dependencies();
+        int writes = life.deletion().countExternalWrites();
+        if (!used.asksExternal()
+                && (used.polls() || (writes == 0 && life.deletion().hasActions()))) {
+            throw describeUnproven(
+                    CheckName.OUTAGES,
+                    "the operator's " + (used.polls() ? "polls" : "actions")
+                            + " make no call through SimPorts, so no check sees its external system"
+                            + "\n  advice: in the stand-in of that system, wrap each read in SimPorts.call, and each change in SimPorts.effect");
+        }
+        return prepareTrials(
+                CheckName.OUTAGES,
+                survey -> Outages.trials(survey, writes, used.asksExternal()),
+                "the operator makes no external call through SimPorts");
+    }
+
+    private ChaosFailure describeUnproven(CheckName name, String why) {
+        return new ChaosFailure("scenario \"" + scenario + "\" cannot run " + name + ": " + why
+                + "\n  if the check does not fit your operator, declare: scenario.withoutCheck(\"" + name
+                + "\", reason)");
     }
 
     private Prepared prepareMissedEvents() {
@@ -238,9 +259,11 @@ final class CheckSuite<W> {
 
     private Prepared prepareOvertakingEdits() {
         return chaos.hasChosenRuns()
-                ? report(() -> chaos.playOvertakingEdits(scenario, all -> all))
-                : markSample(report(() -> chaos.playOvertakingEdits(
-                        scenario, all -> EditSchedules.sample(scenario, all, OVERTAKING_RUNS))));
+                ? report(CheckName.OVERTAKING_EDITS, () -> chaos.playOvertakingEdits(scenario, all -> all))
+                : markSample(report(
+                        CheckName.OVERTAKING_EDITS,
+                        () -> chaos.playOvertakingEdits(
+                                scenario, all -> EditSchedules.sample(scenario, all, OVERTAKING_RUNS))));
     }
 
     private static Prepared markSample(Prepared check) {
@@ -264,37 +287,43 @@ final class CheckSuite<W> {
         List<Schedule> valid = edits.findValid();
         return valid.isEmpty()
                 ? new Omitted("no referenced ConfigMap or Secret has a value with whose change a fresh start works")
-                : report(() -> chaos.playEach(edits.check(), () -> valid));
+                : report(CheckName.EDITED_REFERENCES, () -> chaos.playEach(edits.check(), () -> valid));
     }
 
     private Prepared prepareTrials(CheckName name, Function<Survey, List<Trial>> source, String whyNone) {
         List<Trial> trials = source.apply(life.survey());
         return trials.isEmpty()
                 ? new Omitted(whyNone)
-                : report(() -> chaos.trials(scenario, TrialSet.of(name, trials)).play());
+                : report(
+                        name,
+                        () -> chaos.trials(scenario, TrialSet.of(name, trials)).play());
     }
 
-    private Prepared report(Supplier<CheckResult> check) {
+    private Prepared report(CheckName name, Supplier<CheckResult> check) {
         return new Applies(() -> {
             CheckResult result = check.get();
-            requireRun(result.report().seeds(), result.report().missing());
+            if (result.report().seeds() == 0) {
+                skipIfOutOfTime();
+                String why = "no run took place: " + result.report().missing();
+                if (life.survey().dependencies().polls() || life.deletion().hasActions()) {
+                    throw describeUnproven(name, why);
+                }
+                Assumptions.abort("not proven, because " + why);
+            }
             return result.summarize();
         });
     }
 
-    private String summarize(FaultReport report) {
-        int injected = report.orThrow().injected();
-        if (RunningCheck.isCutShort()) {
-            requireRun(injected, List.of());
+    private static String summarize(FaultReport report) {
+        if (report.orThrow().injected() == 0) {
+            skipIfOutOfTime();
         }
-        return injected + " faults at " + report.moments().size() + " " + report.what();
+        return report.injected() + " faults at " + report.moments().size() + " " + report.what();
     }
 
-    private void requireRun(int runs, List<String> whyNot) {
-        if (runs == 0) {
-            Assumptions.assumeFalse(
-                    RunningCheck.isCutShort(), "not proven, because the budget was spent before its first run");
-            Assumptions.abort("not proven, because no run took place: " + whyNot);
+    private static void skipIfOutOfTime() {
+        if (RunningCheck.isCutShort()) {
+            Assumptions.abort("not proven, because the budget was spent before a run took place");
         }
     }
 }

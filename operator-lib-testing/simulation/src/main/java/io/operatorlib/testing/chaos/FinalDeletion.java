@@ -38,6 +38,7 @@ final class FinalDeletion<W> {
             List<String> unmet,
             Set<String> removed,
             int externalWrites,
+            boolean acts,
             FullestDeletion cleanup) {}
 
     private final ChaosScenario<W> scenario;
@@ -53,6 +54,11 @@ final class FinalDeletion<W> {
     /** The number of external writes from the setup to the end of the deletion. */
     int countExternalWrites() {
         return findUsual(scenario.editNames()).externalWrites();
+    }
+
+    /** Whether the operator runs an external action at any time, also if only its cleanup does. */
+    boolean hasActions() {
+        return findUsual(scenario.editNames()).acts();
     }
 
     /** The deletion that removes the most external things, or else makes the most external writes. Of equal ones, the latest. */
@@ -197,6 +203,7 @@ final class FinalDeletion<W> {
         ExternalView left = readExternal(sim);
         left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.identify())));
         left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.identify())));
-        return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes(), cleanup);
+        boolean acts = !SimInternals.journal(sim).actions().isEmpty();
+        return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes(), acts, cleanup);
     }
 }

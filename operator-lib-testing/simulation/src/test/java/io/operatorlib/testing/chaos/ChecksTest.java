@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.opentest4j.TestAbortedException;
 import testsupport.LargeOnly;
 
 /** Each check finds its planted bug, and passes the operator without that bug. */
@@ -145,8 +144,9 @@ class ChecksTest {
                 .setup((sim, cluster, choice) -> sim.pass(Duration.ofMinutes(1)));
 
         assertThatThrownBy(() -> run("earlyDeletions", scenario))
-                .isInstanceOf(TestAbortedException.class)
-                .hasMessageContaining("the setup waits for the operator");
+                .isInstanceOf(ChaosFailure.class)
+                .hasMessageContainingAll(
+                        "the setup waits for the operator", "withoutCheck(\"earlyDeletions\", reason)");
     }
 
     @LargeOnly

@@ -99,7 +99,6 @@ public final class CrashTest {
     private int test(Options options, List<String> arguments) throws IOException, InterruptedException {
         JsonObject settings = options.merge();
         var reader = new ScenarioReader(settings, options.directory(), System.getenv());
-        boolean strict = reader.strict();
         if (settings.has(Upgrade.KEY)) {
             return testUpgrade(Upgrade.read(settings, options.directory(), System.getenv()), options);
         }
@@ -111,7 +110,6 @@ public final class CrashTest {
                         scenario,
                         plan -> Run.play(scenario, plan, () -> cancelled),
                         line -> err.println(Escape.terminal(line)))
-                .strict(strict)
                 .run(only);
         var report = new Report(scenario, results, invocation(arguments));
         err.println();

@@ -236,11 +236,6 @@ final class Options {
         settings.addProperty("webhookPort", port);
     }
 
-    @Option(order = 26, names = "--strict", description = "Also fail on a wrong state that was seen only once.")
-    void strict(boolean strict) {
-        settings.addProperty("strict", strict);
-    }
-
     @Option(order = 27, names = "--user-actions", description = "Also try what users do, such as deleting a child.")
     void userActions(boolean wanted) {
         settings.addProperty("userActions", wanted);

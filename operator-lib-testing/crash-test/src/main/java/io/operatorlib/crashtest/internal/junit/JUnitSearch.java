@@ -52,7 +52,6 @@ public final class JUnitSearch {
                                 scenario,
                                 logs.capture(plan -> Run.play(scenario, plan, shutdown::hasBegun)),
                                 new Progress(builder.verbose()))
-                        .strict(true)
                         .run(builder.only());
             }
             var report = new Report(scenario, results, trial -> replay + "\"-D" + ONLY + "=" + trial.name() + "\"");

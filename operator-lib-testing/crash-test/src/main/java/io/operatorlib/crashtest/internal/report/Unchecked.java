@@ -49,8 +49,7 @@ final class Unchecked {
             gaps.add("the faults whose write was not reached");
         }
         if (results.count(Verdict.UNCONFIRMED) > 0) {
-            gaps.add("whether the unconfirmed trials are races"
-                    + (scenario.launch().test() == null ? "; --strict fails on them" : ""));
+            gaps.add("whether the unconfirmed trials are races");
         }
         if (results.count(Verdict.KNOWN) > 0) {
             gaps.add("what follows a known finding in its trial");

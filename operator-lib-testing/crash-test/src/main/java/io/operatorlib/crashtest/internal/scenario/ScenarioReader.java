@@ -28,7 +28,6 @@ public final class ScenarioReader {
                             "repeat",
                             "attempts",
                             "known",
-                            "strict",
                             "ignore",
                             "quiet",
                             "patience",
@@ -107,11 +106,6 @@ public final class ScenarioReader {
                 waits(),
                 settings.number("parallel", launch.sideBySide() ? parallel : 1, 1, MAX_PARALLEL),
                 assets);
-    }
-
-    /** Whether unconfirmed trials fail the test. */
-    public boolean strict() {
-        return flag("strict");
     }
 
     private boolean flag(String key) {

@@ -15,23 +15,21 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of one trial. Used by one thread.
  *
- * <p><b>Flow.</b> The fault gets a first run, and more if it is a replay or misses its write. If one goes wrong, a confirming
- * run waits for the operator's retry timers. A fault-free control run waits equally long at the same step, and shows what
- * time alone changes.
+ * <p><b>Flow.</b> The fault gets a first run, and more if it is a replay or misses its write. A run whose state is wrong waits
+ * for the operator's retry timers. If it stays wrong, a confirming run follows. A fault-free control run waits equally long at the
+ * same step, and shows what time alone changes.
  *
- * <p><b>Guarantees.</b> A reported difference was seen in two runs with the fault, and in no reference or control run. A
- * run that went wrong is in the result, however the trial ends. In a strict test one run is enough, so the
- * first run also waits for the timers.
+ * <p><b>Guarantees.</b> A trial with a run that went wrong never passes. A difference that is reported for two runs was in no
+ * reference or control run.
  */
 final class Attempts {
 
-    /** So many runs are made before a write counts as not reached, or a wrong state as unconfirmed. */
+    /** So many runs are made before a write counts as not reached, or a wrong state as a race. */
     private static final int MIN_TRIES = 2;
 
     private final Scenario scenario;
@@ -39,7 +37,6 @@ final class Attempts {
     private final Runs runs;
     private final IntFunction<Future<RunResult>> controls;
     private final List<Fault> faults;
-    private final boolean strict;
 
     /** The faults with a number in the place of {@link Fault#LAST}. */
     private List<Fault> numbered = List.of();
@@ -53,9 +50,7 @@ final class Attempts {
             Baseline baseline,
             Runs runs,
             IntFunction<Future<RunResult>> controls,
-            List<Fault> faults,
-            boolean strict) {
-        this.strict = strict;
+            List<Fault> faults) {
         this.scenario = scenario;
         this.baseline = baseline;
         this.runs = runs;
@@ -90,9 +85,7 @@ final class Attempts {
         RunResult late = null;
         countWritesIn(baseline.runs().get(0));
         while (passes < tries && played < Math.max(tries, MIN_TRIES)) {
-            // the steps before the fault must be complete, however long they take
-            RunResult run = play(
-                    step -> strict || (!faults.isEmpty() && step < faults.get(0).step()));
+            RunResult run = play();
             if (run.wrong()) {
                 suspect = run;
                 Trial once = Trial.failed(
@@ -106,7 +99,7 @@ final class Attempts {
                 return confirm(run, Math.max(tries, MIN_TRIES));
             }
             if (run.injected()) {
-                late = strict && !run.recovery().isZero() ? run : late;
+                late = run.recovery().isZero() ? late : run;
                 absorbed &= run.absorbed();
                 passed.accept(run);
                 countWritesIn(baseline.runs().get(++passes % baseline.runs().size()));
@@ -127,7 +120,7 @@ final class Attempts {
         boolean passedOnce = false;
         for (int i = 0; injected < tries && i < tries + MIN_TRIES; i++) {
             Future<RunResult> control = controls.apply(earlier.lastStep());
-            RunResult again = play(step -> true);
+            RunResult again = play();
             injected += again.injected() ? 1 : 0;
             passedOnce |= again.injected() && !again.wrong();
             if (again.wrong()) {
@@ -137,20 +130,10 @@ final class Attempts {
                     return againstControl(again, both, control);
                 }
                 earlier = again;
-            } else if (!strict && again.injected() && !again.recovery().isZero() && earlier.equals(first)) {
-                return recoveredLate(again);
             }
         }
-        if (strict && passedOnce) {
-            return Trial.failed(
-                    faults,
-                    "in one run only, which fails a strict test",
-                    earlier,
-                    earlier.symptoms(),
-                    scenario.known());
-        }
         return passedOnce
-                ? undecided(Verdict.UNCONFIRMED, "seen once in " + played + " runs")
+                ? Trial.failed(faults, "in one run only", earlier, earlier.symptoms(), scenario.known())
                 : undecided(Verdict.ERROR, "no run with this fault ended right, but no two ended alike");
     }
 
@@ -183,8 +166,8 @@ final class Attempts {
                         scenario.known());
     }
 
-    private RunResult play(IntPredicate patientAt) throws InterruptedException {
-        RunResult run = Runs.await(runs.start(baseline.trial(numbered, patientAt)));
+    private RunResult play() throws InterruptedException {
+        RunResult run = Runs.await(runs.start(baseline.trial(numbered)));
         played++;
         if (!run.obstacle().isEmpty() && !run.wrong()) {
             throw new CannotTestException(run.obstacle());

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -197,11 +196,11 @@ public final class Baseline {
         return runs.stream().flatMap(run -> run.symptoms().stream()).distinct().toList();
     }
 
-    RunPlan trial(List<Fault> faults, IntPredicate patientAt) {
+    RunPlan trial(List<Fault> faults) {
         Duration longestWait =
                 Collections.max(runs.stream().map(RunResult::recovery).toList());
         return new RunPlan(
-                faults, expected, Symptom.keys(symptoms()), pause.plus(longestWait.multipliedBy(2)), patientAt);
+                faults, expected, Symptom.keys(symptoms()), pause.plus(longestWait.multipliedBy(2)), any -> true);
     }
 
     /** A fault-free run that waits at a step as long as a confirming run does. */

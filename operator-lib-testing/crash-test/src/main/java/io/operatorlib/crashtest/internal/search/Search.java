@@ -35,19 +35,12 @@ public final class Search {
     private final Set<List<Fault>> pairs = new ConcurrentSkipListSet<>(Comparator.comparing(Fault::format));
 
     private volatile boolean interrupted;
-    private boolean strict;
 
     public Search(Scenario scenario, Runner runner, Consumer<String> progress) {
         this.scenario = scenario;
         this.runs = new Runs(runner, scenario.parallel());
         this.progress = progress;
         this.pool = Executors.newFixedThreadPool(scenario.parallel());
-    }
-
-    /** Whether one wrong run fails its trial. Every run then waits for the operator's retries. */
-    public Search strict(boolean strict) {
-        this.strict = strict;
-        return this;
     }
 
     /**
@@ -125,7 +118,7 @@ public final class Search {
         };
         IntFunction<Future<RunResult>> control =
                 step -> controls.computeIfAbsent(step, at -> runs.start(baseline.control(at)));
-        return new Attempts(scenario, baseline, runs, control, faults, strict)
+        return new Attempts(scenario, baseline, runs, control, faults)
                 .judge(
                         atLast ? Math.max(tries, baseline.runs().size()) : tries,
                         passed,

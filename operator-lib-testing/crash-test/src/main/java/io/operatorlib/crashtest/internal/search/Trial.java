@@ -36,11 +36,11 @@ public record Trial(
         PASSED,
         /** The state was wrong until a timer of the operator fired. */
         RECOVERED_LATE,
-        /** Two runs ended in the same wrong state, or one run of a strict test. */
+        /** A state was still wrong after the patience: in two runs, or in one while others ended right. */
         FAILED,
         /** The file of known findings lists all that went wrong. */
         KNOWN,
-        /** A wrong state did not come again. */
+        /** A state was wrong, and the user ended the test before another run. */
         UNCONFIRMED,
         /** The operator did not make the write. */
         NOT_REACHED,

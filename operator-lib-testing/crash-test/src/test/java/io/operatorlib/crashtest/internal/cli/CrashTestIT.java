@@ -239,7 +239,7 @@ class CrashTestIT {
         List<String> options = List.of(
                 ("--file --crd --setup --apply --delete --env --program --faults --only --pairs --repeat --ignore"
                                 + " --quiet --patience --timeout --parallel --api-server --report --help --version --user-actions"
-                                + " --strict --known --attempts --wait --install --container --network --host-port --webhook-port"
+                                + " --known --attempts --wait --install --container --network --host-port --webhook-port"
                                 + " --prove-steps")
                         .split(" "));
         List<String> faults =

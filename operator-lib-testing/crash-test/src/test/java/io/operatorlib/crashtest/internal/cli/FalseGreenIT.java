@@ -41,8 +41,8 @@ class FalseGreenIT {
 
     @Test
     @Slow
-    void aStrictTestFailsOnAStateThatIsWrongOnlyOnce() throws IOException {
-        ExampleRun run = ExampleRun.of(folder, "tiny/race.yaml", "--strict", "--ignore=Gadget:status.retries")
+    void aStateThatIsWrongOnlyOnceFails() throws IOException {
+        ExampleRun run = ExampleRun.of(folder, "tiny/race.yaml", "--ignore=Gadget:status.retries")
                 .ends(1, "1. Gadget default/a: status.phase", "in one run only", "ignored: Gadget:status.retries.");
 
         assertThat(run.reports().resolve("junit.xml"))

@@ -129,8 +129,7 @@ class SearchTest {
         "Stuck Stuck, Ready, FAILED",
         "Stuck Ready Stuck, Ready, FAILED",
         "exits exits, Ready, FAILED",
-        "Stuck Ready Ready, Ready, UNCONFIRMED",
-        "Stuck late, Ready, RECOVERED_LATE",
+        "Stuck Ready Ready, Ready, FAILED",
         "Old Old, Old, ERROR",
         "forbidden, Ready, FAILED",
         "Stuck missed missed Stuck, Ready, FAILED",
@@ -139,7 +138,7 @@ class SearchTest {
         "missed missed, Ready, NOT_REACHED",
         "Stuck, Ready, ERROR"
     })
-    void onlyAStateThatIsWrongTwiceAndNotByTimeAloneFails(String runs, String control, Verdict verdict)
+    void aWrongStateFailsUnlessTimeAloneExplainsIt(String runs, String control, Verdict verdict)
             throws InterruptedException {
         Iterator<String> phases = List.of(runs.split(" ")).iterator();
         Results results = search(
@@ -152,11 +151,11 @@ class SearchTest {
 
     @ParameterizedTest
     @CsvSource({"Ready, PASSED", "late, RECOVERED_LATE", "Stuck Ready Ready, FAILED", "Stuck late late, FAILED"})
-    void aStrictTestJudgesEachRunAfterThePatience(String runs, Verdict verdict) throws InterruptedException {
+    void eachRunIsJudgedAfterThePatience(String runs, Verdict verdict) throws InterruptedException {
         Iterator<String> phases = List.of(runs.split(" ")).iterator();
         Runner runner = plan ->
                 result(plan, plan.isReference() ? "Ready" : plan.patientAt().test(0) ? phases.next() : "Pending");
-        var search = new Search(scenario(0, FaultKind.KILLED_AFTER), runner, line -> {}).strict(true);
+        var search = new Search(scenario(0, FaultKind.KILLED_AFTER), runner, line -> {});
 
         assertThat(search.run(List.of()).trials()).extracting(Trial::verdict).containsExactly(verdict);
     }
@@ -300,8 +299,10 @@ class SearchTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aTrialThatDifferedSurvivesAnInterruption(boolean ofTheControlRun) throws InterruptedException {
+        var withFault = new AtomicInteger();
         Results results = search(scenario(0, FaultKind.CONFLICT), plan -> {
-            if (plan.patientAt().test(0) && plan.isReference() == ofTheControlRun) {
+            boolean confirms = plan.isReference() ? plan.patientAt().test(0) : withFault.incrementAndGet() > 1;
+            if (confirms && plan.isReference() == ofTheControlRun) {
                 throw new CancellationException();
             }
             return plan.isReference() ? "Ready" : "Stuck";
@@ -342,7 +343,7 @@ class SearchTest {
     }
 
     @Test
-    void reportsShowTheFaultFreeRunAndAnUnconfirmedOneWithoutFailing(@TempDir Path folder) throws Exception {
+    void reportsShowTheFaultFreeRunAndFailForAStateThatWasWrongOnce(@TempDir Path folder) throws Exception {
         Scenario scenario = scenario(0, FaultKind.CONFLICT);
         var runs = new AtomicInteger();
         Results results =
@@ -351,10 +352,10 @@ class SearchTest {
 
         assertThat(folder.resolve("report.txt"))
                 .content()
-                .startsWith("No wrong state")
-                .contains("wrote: gadgets.");
+                .startsWith("1. ")
+                .contains("in one run only", "wrote: gadgets.");
         assertThat(folder.resolve("report.html")).content().contains("<pre>Stuck</pre>", "<pre>Ready</pre>");
-        assertThat(folder.resolve("junit.xml")).content().contains("<skipped").doesNotContain("<failure");
+        assertThat(folder.resolve("junit.xml")).content().contains("<failure").doesNotContain("<skipped");
         assertThat(folder.resolve("junit.xml")).content().containsPattern("<testcase [^>]* time=\"\\d+\\.\\d{3}\"");
         assertThat(results.trials().get(0).took()).isPositive();
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * The edits that the scenario's author has not written: each field is changed, each optional part removed, and each edit reverted.
  *
  * <p><b>Guarantees.</b> What an edit changes for a new resource also changes for a running one, in its children, its status and
- * external systems.
+ * external systems. No exception escapes the reconciler for a spec that the schema accepts.
  *
  * <p><b>Limits.</b> A made-up value can be nonsense, so an edit counts only if a new resource works with it. The API server may
  * refuse the edit, and the operator may decline it with a condition.
@@ -119,15 +119,23 @@ public final class SpecEdits {
     }
 
     private Result startFresh(Stage stage, JsonObject wanted, long seed) {
-        return stage.scenario
-                .inAnotherRun(seed, other -> {
-                    other.startFresh(start, resource, wanted);
-                    awaitUsualConditions(other);
-                    return Result.of(other);
-                })
-                .filter(fresh -> works(fresh.phase))
-                .orElseThrow(() -> new Trial.Impossible(
-                        "a new resource does not work with " + Json.diff(start.spec(resource), wanted)));
+        var escaped = new ArrayList<String>();
+        Optional<Result> fresh = stage.scenario.inAnotherRun(seed, other -> {
+            try {
+                other.startFresh(start, resource, wanted);
+                awaitUsualConditions(other);
+                return Result.of(other);
+            } finally {
+                escaped.addAll(other.sim.escaped());
+            }
+        });
+        JsonObject change = Json.diff(start.spec(resource), wanted);
+        stage.require(
+                escaped.isEmpty(),
+                () -> escaped.get(0) + "\nthe schema accepts a new resource with " + change
+                        + "\nadvice: handle that spec, decline it with a condition, or let the schema refuse it");
+        return fresh.filter(result -> works(result.phase))
+                .orElseThrow(() -> new Trial.Impossible("a new resource does not work with " + change));
     }
 
     /** An external system can be busy for minutes, in which the operator writes nothing. */

@@ -1,0 +1,81 @@
+package io.operatorlib.testing.chaos;
+
+import static io.operatorlib.testing.chaos.ChecksTest.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.operatorlib.Controller;
+import io.operatorlib.ExternalAction;
+import io.operatorlib.Kind;
+import io.operatorlib.Operator;
+import io.operatorlib.Plan;
+import io.operatorlib.crd.Crd;
+import io.operatorlib.testing.SimCluster;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+
+/** A check that could not do its work does not pass. */
+class FalseGreenTest {
+    record Backup(String schedule) {}
+
+    record Spec(@Nullable Backup backup) {}
+
+    record Status(boolean done) {}
+
+    record Remove() implements ExternalAction {}
+
+    private static final Kind<Spec, Status> APP = Kind.of("example.com", "v1", "App", Spec.class, Status.class);
+
+    private static ChaosScenario<SimCluster> scenario(Controller<Spec, Status> controller) {
+        return ChaosScenario.ofOperator(
+                        "app", () -> Operator.named("apps").crd(Crd.hub(APP)).controller(controller))
+                .given(APP, "a", new Spec(new Backup("daily")));
+    }
+
+    @Test
+    void aCleanupWhoseCallBypassesTheSimulationFailsUntilTheScenarioGivesAReason() {
+        var scenario = scenario(Controller.of(APP)
+                .handles(Remove.class, (action, seen, context) -> {})
+                .cleanup(
+                        "example.com/account",
+                        any -> Plan.<Status>withoutStatus().run(new Remove()))
+                .reconcile(any -> Plan.of(new Status(true))));
+
+        assertThatThrownBy(() -> run("outages", scenario))
+                .hasMessageContainingAll("actions make no call through SimPorts", "withoutCheck(\"outages\", reason)");
+        assertThat(Checks.tests(scenario.withoutCheck("outages", "the action only logs")))
+                .map(DynamicTest::getDisplayName)
+                .doesNotContain("outages");
+    }
+
+    @Test
+    void aPollWhoseCallBypassesTheSimulationFails() {
+        var scenario = scenario(Controller.of(APP)
+                .polls(Backup.class, Duration.ofMinutes(5), any -> new Backup("daily"))
+                .reconcile(any -> Plan.of(new Status(true))));
+
+        assertThatThrownBy(() -> run("outages", scenario)).hasMessageContaining("polls make no call through SimPorts");
+    }
+
+    @Test
+    void anExceptionForASpecThatTheSchemaAcceptsFails() {
+        var scenario = scenario(Controller.of(APP)
+                .owns(V1ConfigMap.class)
+                .reconcile(seen -> Plan.of(new Status(true))
+                        .apply(new V1ConfigMap()
+                                .metadata(seen.childMeta("backup"))
+                                .putDataItem(
+                                        "schedule",
+                                        Objects.requireNonNull(seen.spec().backup())
+                                                .schedule()))));
+
+        assertThatThrownBy(() -> run("specEdits", scenario))
+                .hasMessageContainingAll(
+                        "in specEdits: the reconciler of App default/a threw java.lang.NullPointerException",
+                        "the schema accepts a new resource with {\"backup\":null}");
+    }
+}

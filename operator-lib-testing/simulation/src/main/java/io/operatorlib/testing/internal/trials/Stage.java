@@ -119,6 +119,9 @@ public final class Stage {
                 refusals.merge(ObjectKey.of(request), 1, Integer::sum);
             } else {
                 refusals.remove(ObjectKey.of(request));
+                if (request.made()) {
+                    refusals.remove(ObjectKey.of(request).named("")); // a refused creation is logged without its name
+                }
             }
         }
     }

@@ -129,8 +129,9 @@ class RulesTest {
         var scenario = Shops.scenario(Bug.NONE);
 
         assertThatThrownBy(() -> scenario.exempt("outages", "*", "intended"))
-                .hasMessageContaining("only [" + String.join(", ", RULES)
-                        + ", busyObjects, repeatedEdits, missingReferences, failedJobs, deletedJobs]");
+                .hasMessageContaining(
+                        "only [" + String.join(", ", RULES)
+                                + ", busyObjects, repeatedEdits, missingReferences, failedJobs, deletedJobs, slowRollouts, scaleDowns, unreadyPods, longOutages]");
         assertThatThrownBy(() -> scenario.exempt("links", "*", " ")).hasMessageContaining("give the reason");
     }
 

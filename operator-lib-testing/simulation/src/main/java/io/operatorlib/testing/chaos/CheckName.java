@@ -27,6 +27,10 @@ enum CheckName {
     MISSING_REFERENCES,
     FAILED_JOBS,
     DELETED_JOBS,
+    SLOW_ROLLOUTS,
+    SCALE_DOWNS,
+    UNREADY_PODS,
+    LONG_OUTAGES,
 
     CONVERSIONS,
     WIRING,
@@ -48,7 +52,7 @@ enum CheckName {
     RANDOM_FAULTS;
 
     boolean isRule() {
-        return compareTo(DELETED_JOBS) <= 0;
+        return compareTo(LONG_OUTAGES) <= 0;
     }
 
     /** The system property with the names of the only checks to run, between commas. */

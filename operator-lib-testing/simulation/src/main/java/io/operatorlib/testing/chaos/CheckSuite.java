@@ -23,12 +23,16 @@ import io.operatorlib.testing.internal.rules.ImmutableFields;
 import io.operatorlib.testing.internal.rules.InterruptedJobs;
 import io.operatorlib.testing.internal.rules.Judge;
 import io.operatorlib.testing.internal.rules.Links;
+import io.operatorlib.testing.internal.rules.LongOutages;
 import io.operatorlib.testing.internal.rules.LostStatus;
 import io.operatorlib.testing.internal.rules.MissingReferences;
 import io.operatorlib.testing.internal.rules.MountedFiles;
 import io.operatorlib.testing.internal.rules.RegeneratedSecrets;
 import io.operatorlib.testing.internal.rules.RepeatedEdits;
+import io.operatorlib.testing.internal.rules.ScaleDowns;
+import io.operatorlib.testing.internal.rules.SlowRollouts;
 import io.operatorlib.testing.internal.rules.StartOrder;
+import io.operatorlib.testing.internal.rules.UnreadyPods;
 import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
@@ -115,7 +119,7 @@ final class CheckSuite<W> {
                 prepareRule(
                         name,
                         judge -> Links.trials(survey, judge),
-                        "the operator makes no Ingress and no disruption budget");
+                        "the operator makes no Service, no Ingress and no disruption budget");
             case START_ORDER ->
                 prepareRule(name, judge -> StartOrder.trials(survey, judge), "no pod runs; add SimulatedWorkloads");
             case IGNORED_FIELDS ->
@@ -133,8 +137,8 @@ final class CheckSuite<W> {
             case MOUNTED_FILES ->
                 prepareRule(
                         name,
-                        judge -> MountedFiles.trials(judgedEdits.get(), judge),
-                        "it needs a mounted ConfigMap or Secret, and a field or an edit");
+                        judge -> MountedFiles.trials(survey, judgedEdits.get(), judge),
+                        "no pod mounts a ConfigMap or Secret that can be edited");
             case LOST_STATUS ->
                 prepareRule(name, judge -> LostStatus.trials(survey, judge), "the operator runs no Job and no action");
             case REGENERATED_SECRETS ->
@@ -153,6 +157,26 @@ final class CheckSuite<W> {
                 prepareRule(name, judge -> MissingReferences.trials(survey, judge), NO_REFERENCE);
             case FAILED_JOBS -> prepareRule(name, judge -> InterruptedJobs.failing(survey, judge), NO_JOB);
             case DELETED_JOBS -> prepareRule(name, judge -> InterruptedJobs.deleted(survey, judge), NO_JOB);
+            case SLOW_ROLLOUTS ->
+                prepareRule(
+                        name,
+                        judge -> SlowRollouts.trials(survey, judge),
+                        "it needs the condition Ready, running pods, and an edit of their template");
+            case SCALE_DOWNS ->
+                prepareRule(
+                        name,
+                        judge -> ScaleDowns.trials(survey, judge),
+                        "it needs running pods, and an edit that resizes their StatefulSet");
+            case UNREADY_PODS ->
+                prepareRule(
+                        name,
+                        judge -> UnreadyPods.trials(survey, judge),
+                        "it needs an edit, and a StatefulSet with several running pods");
+            case LONG_OUTAGES ->
+                prepareRule(
+                        name,
+                        this::deriveLongOutages,
+                        "no edit and no cleanup makes an external change through SimPorts");
             case CONVERSIONS -> prepareConversions();
             case WIRING -> prepareTrials(name, Wiring::trials, "the operator makes no workload");
             case LATE_REFERENCES -> prepareTrials(name, References::late, NO_REFERENCE);
@@ -225,6 +249,14 @@ final class CheckSuite<W> {
             trials.addAll(life.deletion().findFullest().trials(survey));
         }
         return trials;
+    }
+
+    private List<Trial> deriveLongOutages(Judge judge) {
+        Survey survey = life.survey();
+        return life.deletion().countExternalWrites() > 0
+                ? LongOutages.trials(
+                        survey, survey.hasCleanup() && life.deletion().writesAfterSetup(), judge)
+                : List.of();
     }
 
     /** All checks of external systems need their calls to go through {@code SimPorts}. This one fails for all of them if they do not. */

@@ -56,6 +56,11 @@ final class FinalDeletion<W> {
         return findUsual(scenario.editNames()).externalWrites();
     }
 
+    /** Whether the deletion of the setup's resources changes an external system. */
+    boolean writesAfterSetup() {
+        return findUsual(List.of()).cleanup().externalWrites() > 0;
+    }
+
     /** Whether the operator runs an external action at any time, also if only its cleanup does. */
     boolean hasActions() {
         return findUsual(scenario.editNames()).acts();

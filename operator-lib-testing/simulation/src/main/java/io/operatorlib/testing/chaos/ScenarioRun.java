@@ -391,11 +391,15 @@ final class ScenarioRun<W> implements AutoCloseable {
 
     /** Waits until the expectations are true. */
     void converge(Sim sim, W world) {
+        Duration began = sim.elapsed();
         sim.eventually(scenario.convergence(), scenario.expected(), () -> {
             boolean met = scenario.isAsExpected(world);
             awaited |= !met;
             return met;
         });
+        if (sim.elapsed().compareTo(began) > 0) {
+            SimInternals.journal(sim).errors().markOvercome(); // expectations that were true at once prove nothing
+        }
         converged = true;
         rememberPasswords();
     }

@@ -228,7 +228,12 @@ public final class ExternalSystems {
 
     /** Begins an outage of reads and writes. */
     public void failAll() {
-        failReads();
+        failAllFor(OUTAGE);
+    }
+
+    /** The same with another length. */
+    public void failAllFor(Duration time) {
+        readsFailUntil = nanos.getAsLong() + time.toNanos();
         writesFailUntil = readsFailUntil;
     }
 

@@ -33,6 +33,7 @@ public final class OperatorErrors {
     private final Map<String, Predicate<Outcome.Failed>> harmless = new HashMap<>();
     private final Map<String, String> immutable = new TreeMap<>();
     private String exception = "";
+    private boolean overcome;
     private String refusedWrite = "";
     private String refusal = "";
     private int reconciles;
@@ -53,7 +54,13 @@ public final class OperatorErrors {
         if (inReconciler) {
             thrown++;
         }
+        overcome = false;
         exception = where + " threw " + e + (inReconciler ? BugExceptions.place(e) : "");
+    }
+
+    /** Records that the operator has done what was expected despite its last exception, which is then no cause of a later failure. */
+    public void markOvercome() {
+        overcome = true;
     }
 
     /** Records the answer to a write. Refusals that every operator meets are left out. */
@@ -112,7 +119,7 @@ public final class OperatorErrors {
     /** The errors that the first line of a failure does not name: at most two lines. */
     public List<String> describe(String headline) {
         var lines = new ArrayList<String>();
-        if (hasException() && !headline.contains(exception)) {
+        if (hasException() && !overcome && !headline.contains(exception)) {
             lines.add(EXCEPTION + shorten(exception));
         }
         if (!refusedWrite.isEmpty()) {

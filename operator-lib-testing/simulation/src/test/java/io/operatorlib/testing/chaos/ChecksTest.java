@@ -120,6 +120,7 @@ class ChecksTest {
                         "immutableFields",
                         "lostStatus",
                         "missingReferences",
+                        "longOutages",
                         "lateReferences",
                         "deletedReferences",
                         "leftovers",

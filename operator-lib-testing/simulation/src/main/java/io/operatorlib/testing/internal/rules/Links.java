@@ -11,24 +11,35 @@ import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An Ingress must lead to a port of its Service, and a disruption budget must select pods. */
+/** An Ingress must lead to a port of its Service, and a Service and a disruption budget must select pods. */
 public final class Links {
     private static final String INGRESSES = "ingresses.networking.k8s.io";
     private static final String BUDGETS = "poddisruptionbudgets.policy";
 
     private Links() {}
 
-    /** One run, which looks at the children after the setup and after each edit. */
+    /** One trial, which looks at the children after the setup and after each edit. Sound Services alone need no run, because the survey shows them. */
     public static List<Trial> trials(Survey survey, Judge judge) {
-        return survey.phases().stream()
-                        .flatMap(phase -> phase.children().keySet().stream())
-                        .anyMatch(id ->
-                                id.resource().equals(INGRESSES) || id.resource().equals(BUDGETS))
-                ? List.of(new Trial("none", stage -> stage.play(() -> judge.awaitNone(stage, () -> check(stage)))))
-                : List.of();
+        Set<String> kinds = survey.phases().stream()
+                .flatMap(phase -> phase.children().keySet().stream())
+                .map(ObjectKey::resource)
+                .collect(Collectors.toSet());
+        boolean needsRun = kinds.contains(INGRESSES)
+                || kinds.contains(BUDGETS)
+                || judge.describeFirst(survey.phases().stream().flatMap(ServiceSelectors::check))
+                        .isPresent();
+        Trial trial = new Trial("none", stage -> {
+            if (needsRun) {
+                stage.play(() -> judge.awaitNone(
+                        stage, () -> Stream.concat(check(stage), ServiceSelectors.check(Phase.of(stage)))));
+            }
+        });
+        return needsRun || kinds.contains("services") ? List.of(trial) : List.of();
     }
 
     private static Stream<Violation> check(Stage stage) {

@@ -2,19 +2,71 @@ package io.operatorlib.testing.internal.rules;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.History;
 import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Phase;
 import io.operatorlib.testing.internal.trials.RestartAdvice;
+import io.operatorlib.testing.internal.trials.SimilarValues;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** An edit that changes a mounted file must restart the pods that mount it, or change a condition. */
+/**
+ * An edit that changes a mounted file must restart the pods that mount it, or change a condition. If the file is the user's, such as a
+ * renewed certificate, an action counts too.
+ */
 public final class MountedFiles {
     private MountedFiles() {}
 
-    public static List<Trial> trials(Edits edits, Judge judge) {
+    public static List<Trial> trials(Survey survey, Edits edits, Judge judge) {
+        Phase start = survey.phases().get(0);
+        Stream<Trial> renewals = survey.dependencies().given().stream()
+                .flatMap(given -> findMountedKey(start, given).stream()
+                        .map(key -> new Trial(
+                                "the key " + key + " of " + given.id() + " is edited",
+                                stage -> renew(stage, start, given, key, judge))));
+        return Stream.concat(ofEdits(edits, judge).stream(), renewals).toList();
+    }
+
+    private static Optional<String> findMountedKey(Phase phase, Dependencies.Reference given) {
+        return Json.object(given.object(), "data").keySet().stream()
+                .filter(key -> !Json.flag(given.object(), "immutable")
+                        && !SimilarValues.changeData(given.object(), key)
+                                .equals(Json.text(given.object(), "data", key)))
+                .filter(key -> PodTemplates.in(phase).entrySet().stream()
+                        .flatMap(MountedFiles::listMounted)
+                        .anyMatch(source -> source.id().equals(given.id()) && source.reads(key::equals)))
+                .findFirst();
+    }
+
+    private static void renew(Stage stage, Phase start, Dependencies.Reference given, String key, Judge judge) {
+        if (judge.isExempt(Violation.formatSubject(given.id()))) {
+            return; // the made-up value may be nonsense for the operator
+        }
+        var data = new JsonObject();
+        data.addProperty(key, SimilarValues.changeData(given.object(), key));
+        JsonObject patch = Json.with(new JsonObject(), "data", data);
+        var edit = new Edits.Edit(
+                given.id().toString(), /* ofField= */ true, start, run -> run.api.patch(given.id(), "", patch));
+        stage.playUntil(start);
+        stage.leaveScenario();
+        Supplier<Reaction> reaction = Reaction.record(stage);
+        edit.make().accept(stage);
+        stage.awaitRest(Stage.SETTLED);
+        judge.awaitNone(
+                stage,
+                () -> Stream.of(reaction.get())
+                        .filter(soFar -> !soFar.acted())
+                        .flatMap(soFar -> check(edit, soFar, judge)));
+    }
+
+    private static List<Trial> ofEdits(Edits edits, Judge judge) {
         return edits.trials(
                 judge,
                 (any, start) -> PodTemplates.in(start).entrySet().stream()

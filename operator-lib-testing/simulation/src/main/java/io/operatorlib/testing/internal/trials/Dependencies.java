@@ -14,7 +14,8 @@ import java.util.Set;
  * What an operator depends on in an undisturbed run.
  *
  * @param resourcePaths the API paths of the objects that it reconciles at any time
- * @param references the other objects of the setup that it gets, or whose kind it watches
+ * @param given the other objects of the setup, without storage
+ * @param references those of them that it gets, or whose kind it watches
  * @param readsExternal whether it reads an external system through {@code SimPorts}
  * @param asksExternal the same, or by a command in a pod
  * @param polls whether it polls an external system
@@ -24,6 +25,7 @@ import java.util.Set;
  */
 public record Dependencies(
         List<String> resourcePaths,
+        List<Reference> given,
         List<Reference> references,
         boolean readsExternal,
         boolean asksExternal,
@@ -80,13 +82,14 @@ public record Dependencies(
         }
 
         Dependencies finish(Set<String> watched) {
+            given.removeIf(one -> resources.contains(one.id()) || one.id().isStorage());
             List<Reference> references = given.stream()
-                    .filter(one -> !resources.contains(one.id()) && !one.id().isStorage())
                     .filter(one -> fetched.contains(one.id())
                             || watched.contains(one.id().resource()))
                     .toList();
             return new Dependencies(
                     resources.stream().map(stage.api::path).toList(),
+                    List.copyOf(given),
                     references,
                     stage.external().hasReads(),
                     stage.external().wasAsked(),

@@ -112,6 +112,20 @@ public record Phase(
         return Json.object(resources.getOrDefault(resource, new JsonObject()), "spec");
     }
 
+    /** The pod template of a workload; empty if the workload does not exist. */
+    public JsonObject template(ObjectKey workload) {
+        return Json.object(children.getOrDefault(workload, new JsonObject()), "spec", "template");
+    }
+
+    /** The workloads that had another pod template in an earlier phase. */
+    public List<ObjectKey> findRolledSince(Phase earlier) {
+        return earlier.children.keySet().stream()
+                .filter(id -> id.isWorkload()
+                        && children.containsKey(id)
+                        && !template(id).equals(earlier.template(id)))
+                .toList();
+    }
+
     /** The conditions that another phase lacks, or has with another status. */
     public Stream<Report> findNewReports(Phase usual) {
         return listReports(resources)

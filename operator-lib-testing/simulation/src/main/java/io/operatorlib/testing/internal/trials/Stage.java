@@ -361,6 +361,12 @@ public final class Stage {
                 : !usualConditions.entrySet().containsAll(conditions.entrySet());
     }
 
+    /** Whether the operator has declared that the owner of a workload is ready without it. */
+    public boolean isOptional(JsonObject workload, ObjectKey owner) {
+        String kind = Json.text(history.get(owner).orElseThrow(), "kind");
+        return SimInternals.journal(sim).errors().isReadyDespite(kind, workload);
+    }
+
     /** The Warning Events, as JSON. */
     public Stream<String> warnings() {
         return events().filter(event -> Json.text(event, "type").equals("Warning"))

@@ -2,7 +2,6 @@ package io.operatorlib.testing.internal.users;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.trials.ObjectKey;
@@ -56,7 +55,7 @@ public final class PodsNeverStart {
             for (ObjectKey id : before.resources().keySet()) {
                 if (after.resources().containsKey(id)
                         && !before.spec(id).equals(after.spec(id))
-                        && !findRolled(before, after).isEmpty()) {
+                        && !after.findRolledSince(before).isEmpty()) {
                     for (boolean pending : List.of(true, false)) {
                         trials.add(new Trial(
                                 "new pods " + (pending ? "stay pending " : "are refused ") + after.describe()
@@ -67,18 +66,6 @@ public final class PodsNeverStart {
             }
         }
         return trials;
-    }
-
-    private static List<ObjectKey> findRolled(Phase before, Phase after) {
-        return before.children().keySet().stream()
-                .filter(id -> id.isWorkload()
-                        && after.children().containsKey(id)
-                        && !template(before, id).equals(template(after, id)))
-                .toList();
-    }
-
-    private static JsonObject template(Phase phase, ObjectKey workload) {
-        return Json.object(phase.children().getOrDefault(workload, new JsonObject()), "spec", "template");
     }
 
     private void create() {
@@ -103,17 +90,12 @@ public final class PodsNeverStart {
                                 .controller(child)
                                 .filter(owner -> "True"
                                         .equals(stage.history.conditions(owner).get("Ready")))
-                                .filter(owner -> !isOptional(child, owner))
+                                .filter(owner -> !stage.isOptional(child, owner))
                                 .map(
                                         owner -> owner + " has Ready=True, although " + id
                                                 + " has no ready pod\nadvice: take the condition from Rollout.readyCondition, or declare an optional workload with ControllerOptions.readyDespite"));
             }
         });
-    }
-
-    private boolean isOptional(JsonObject workload, ObjectKey owner) {
-        String kind = Json.text(stage.history.get(owner).orElseThrow(), "kind");
-        return SimInternals.journal(stage.sim).errors().isReadyDespite(kind, workload);
     }
 
     private void revert(Phase before, String edit, ObjectKey resource) {
@@ -133,8 +115,8 @@ public final class PodsNeverStart {
                 .findNewReports(stuck)
                 .filter(report -> !report.type().matches("Ready|Reconciled"))
                 .findFirst();
-        Supplier<Optional<ObjectKey>> kept = () -> findRolled(before, stuck).stream()
-                .filter(id -> template(Phase.of(stage), id).equals(template(stuck, id)))
+        Supplier<Optional<ObjectKey>> kept = () -> stuck.findRolledSince(before).stream()
+                .filter(id -> Phase.of(stage).template(id).equals(stuck.template(id)))
                 .findFirst();
         stage.awaitNoProblem(
                 () -> kept.get()

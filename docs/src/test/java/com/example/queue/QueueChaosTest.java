@@ -4,9 +4,14 @@ import static com.example.queue.QueueOperator.QUEUE;
 
 import com.example.queue.QueueOperator.QueueSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Operator;
+import io.operatorlib.testing.SimCluster;
+import io.operatorlib.testing.SimPorts;
 import io.operatorlib.testing.chaos.Chaos;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Checks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -16,10 +21,15 @@ import testsupport.Slow;
 @Slow
 class QueueChaosTest {
 
+    private static Operator operator(SimPorts ports) {
+        return QueueOperator.withAdmission(QueueOperator.operator(() -> ports.effect(
+                "issue a token", () -> "token", () -> new UncheckedIOException(new IOException("no reply")))));
+    }
+
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
-        var scenario = ChaosScenario.ofOperator(
-                        "queue", () -> QueueOperator.withAdmission(QueueOperator.operator(() -> "token")))
+        var scenario = ChaosScenario.ofFixture(
+                        "queue", sim -> SimCluster.running(sim, QueueChaosTest::operator), cluster -> cluster)
                 .given(QUEUE, "orders", new QueueSpec(2, null))
                 .edit("grow", QUEUE, "orders", spec -> new QueueSpec(3, spec.topic()))
                 .exempt("ignoredFields", "spec.*", "only the webhooks of this example read the spec")

@@ -102,8 +102,8 @@ final class SimScheduler implements Scheduler, StepListener {
     public void stepBegins(String resource, String step) {
         kernel.current().resource = resource;
         kernel.current().step = step;
-        kernel.journal().addStep(step, resource);
         if (process.isOperator()) {
+            kernel.journal().addStep(step, resource);
             kernel.journal().errors().addStep(step);
         }
     }

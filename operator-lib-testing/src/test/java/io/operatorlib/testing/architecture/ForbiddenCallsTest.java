@@ -59,7 +59,6 @@ class ForbiddenCallsTest {
                                     "io.operatorlib.internal.kube.HttpWatch",
                                     "io.operatorlib.leader.FencingProxy",
                                     "io.operatorlib.testing.internal.Actor",
-                                    "io.operatorlib.testing.internal.InjectionRuns",
                                     "io.operatorlib.testing.internal.SimThreads",
                                     "io.operatorlib.testing.internal.process.Subprocess",
                                     "io.operatorlib.testing.apiproxy.Upstream",

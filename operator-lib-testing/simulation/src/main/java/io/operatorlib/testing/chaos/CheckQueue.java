@@ -1,6 +1,8 @@
 package io.operatorlib.testing.chaos;
 
 import com.google.common.base.Suppliers;
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.internal.Cores;
 import io.operatorlib.testing.internal.RunningCheck;
 import java.time.Duration;
@@ -30,6 +32,7 @@ final class CheckQueue {
     /** The system property with the real seconds after which no further run of a scenario begins. */
     static final String SECONDS = "operatorlib.chaos.seconds";
 
+    private final Scheduler scheduler = new RealScheduler();
     private final String testClass;
     private final String scenario;
     private final Optional<Duration> budget;
@@ -114,11 +117,7 @@ final class CheckQueue {
 
         boolean beginEarly() {
             Optional<Cores.Turn> turn = claim();
-            if (turn.isPresent()) {
-                var thread = new Thread(() -> run(turn.get()), "check-" + name);
-                thread.setDaemon(true);
-                thread.start();
-            }
+            turn.ifPresent(own -> scheduler.fork("check-" + name, () -> run(own)));
             return turn.isPresent();
         }
 

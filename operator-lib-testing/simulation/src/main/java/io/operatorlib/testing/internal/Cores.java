@@ -1,5 +1,7 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,11 +21,16 @@ import java.util.function.BooleanSupplier;
  * </ol>
  */
 public final class Cores {
+    /** Longer than any run takes. */
+    static final Duration LONG_WAIT = Duration.ofDays(1);
+
+    private final Scheduler scheduler = new RealScheduler();
+    private final Scheduler.Gate granted = scheduler.gate();
     private final int count;
     private final Optional<Duration> budget;
     private final BooleanSupplier beginCheck;
     private final Comparator<Turn> priority;
-    private final long began = System.nanoTime();
+    private final long began = scheduler.nanoTime();
     private final List<Turn> waiting = new ArrayList<>();
     private int idle;
     private int shares;
@@ -58,9 +65,9 @@ public final class Cores {
             Turn next = Collections.min(waiting, priority);
             waiting.remove(next);
             next.running = true;
-            next.since = System.nanoTime();
+            next.since = scheduler.nanoTime();
             idle--;
-            notifyAll();
+            granted.open();
         }
     }
 
@@ -93,7 +100,7 @@ public final class Cores {
 
         /** Whether a further run may begin. If not, it counts as left out. */
         boolean admitRun() {
-            boolean spent = budget.filter(time -> System.nanoTime() - began >= time.toNanos())
+            boolean spent = budget.filter(time -> scheduler.nanoTime() - began >= time.toNanos())
                     .isPresent();
             synchronized (Cores.this) {
                 leftOut += spent ? 1 : 0;
@@ -125,16 +132,20 @@ public final class Cores {
 
         /** Waits for a processor. */
         void await() {
-            synchronized (Cores.this) {
-                dispatch();
-                while (!running) {
-                    try {
-                        Cores.this.wait();
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                        throw new IllegalStateException("interrupted during the runs", e);
-                    }
+            dispatch();
+            try {
+                for (long ticket = granted.ticket(); !isRunning(); ticket = granted.ticket()) {
+                    var unused = granted.await(ticket, LONG_WAIT);
                 }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted during the runs", e);
+            }
+        }
+
+        private boolean isRunning() {
+            synchronized (Cores.this) {
+                return running;
             }
         }
 
@@ -158,7 +169,7 @@ public final class Cores {
         private void release() {
             if (running) {
                 running = false;
-                share.nanos += System.nanoTime() - since;
+                share.nanos += scheduler.nanoTime() - since;
                 idle++;
             }
         }

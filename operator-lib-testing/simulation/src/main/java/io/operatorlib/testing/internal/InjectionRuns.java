@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InjectionPoint;
 import io.operatorlib.testing.Sim;
@@ -121,7 +122,8 @@ public final class InjectionRuns {
 
     /** The same for at most that many points, which are spread over the run and take the ways in turn. */
     public FaultReport enumerate(String what, int ways, int most, Function<Sim, Moments> of) {
-        long begin = System.nanoTime();
+        var clock = new RealScheduler();
+        long begin = clock.nanoTime();
         var moments = faultFree(of);
         var points = new ArrayList<>(moments.points());
         points.removeIf(faultFreeStages::isIdleAt);
@@ -154,7 +156,7 @@ public final class InjectionRuns {
                 endsEarly,
                 steps.get(),
                 Duration.ofNanos(virtualNanos.get()),
-                Duration.ofNanos(System.nanoTime() - begin));
+                Duration.ofNanos(clock.nanoTime() - begin));
         FaultReport report = SimInternals.createReport(results);
         UnreadReports.add(report);
         return report;

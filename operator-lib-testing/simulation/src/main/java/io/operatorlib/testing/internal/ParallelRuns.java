@@ -1,5 +1,7 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.internal.RealScheduler;
+import io.operatorlib.spi.Scheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Plays the numbered runs of a check on the processors that {@link Cores} gives it.
@@ -85,15 +88,12 @@ public final class ParallelRuns {
     /** The check's own thread lends its processor to the workers. The last of them requests it again, so that no other check begins in between. */
     private void playAll(Optional<Cores.Turn> own) {
         working.set(Math.min(queue.size(), share.processors()));
-        var workers = new ArrayList<Thread>();
-        for (int i = 0; i < working.get(); i++) {
-            Cores.Turn turn = share.request();
-            var worker = new Thread(() -> work(turn, own), "chaos-" + i);
-            worker.setDaemon(true);
-            workers.add(worker);
-        }
+        List<Cores.Turn> turns =
+                Stream.generate(share::request).limit(working.get()).toList();
         own.ifPresent(Cores.Turn::end);
-        workers.forEach(Thread::start);
+        var scheduler = new RealScheduler();
+        var workers = new ArrayList<Scheduler.Task>();
+        turns.forEach(turn -> workers.add(scheduler.fork("chaos-" + workers.size(), () -> work(turn, own))));
         workers.forEach(this::join);
         own.ifPresent(Cores.Turn::await);
         if (!deaths.isEmpty()) {
@@ -125,9 +125,12 @@ public final class ParallelRuns {
         }
     }
 
-    private void join(Thread worker) {
+    private void join(Scheduler.Task worker) {
         try {
-            worker.join();
+            boolean ended = false;
+            while (!ended) {
+                ended = worker.join(Cores.LONG_WAIT);
+            }
         } catch (InterruptedException e) {
             abandoned = true;
             queue.clear();

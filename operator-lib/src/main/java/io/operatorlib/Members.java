@@ -35,12 +35,12 @@ import java.util.function.Function;
  *
  * <ul>
  *   <li>It never lowers the StatefulSet below such a member. It drains the highest one first, until your answer no longer names it.
- *   <li>It believes that a member has left only while the member's pod is ready, unless that member has never been named. For one that is lost for
- *       good, a user deletes its claims.
+ *   <li>It believes that a member has left if the member's pod is ready, or a drain of it has succeeded. Otherwise it waits for that pod, or for a user to
+ *       annotate the claim. That also happens if a member stops when it is removed, and the operator crashes right after the member's only drain.
  *   <li>It holds the size while the answer is unknown. If the StatefulSet is deleted, the claims tell the size.
  *   <li>It starts no new member on the claim of a former one, unless you call {@link #reusingClaims}.
  *   <li>It polls once a pod runs, and again when a pod changes. After each change it polls every second, and slows down to your interval.
- *   <li>It does not call your reconciler while the poll is {@linkplain ExternalState.Unknown#pending pending}, as after an action, or while its answer is older than a change of the pods.
+ *   <li>It does not call your reconciler while the poll is {@linkplain ExternalState.Unknown#pending pending}, as after an action.
  * </ul>
  *
  * @param <E> the polled state of the application
@@ -95,6 +95,7 @@ public final class Members<E> {
     /**
      * The rollout of the members' StatefulSet, which is {@linkplain Rollout#replaceable replaceable}. It is {@linkplain Rollout#complete complete} when it has
      * the wanted size, and all former members have left. While the poll has no answer, its {@link Rollout#readyCondition} is not true.
+     * It can be complete all the same, because the answer may need the later steps of your plan.
      *
      * <p>The drain and the writes of claims run as an {@linkplain Plan#independently independent part} before the StatefulSet is applied. So a drain that
      * fails holds up no repair of the pods, and your later actions do not wait for the drain. It may run while pods restart for an upgrade.
@@ -111,7 +112,10 @@ public final class Members<E> {
         var planner = new MemberPlanner(seen, set, declared);
         ExternalState<E> answer = seen.externalState(state);
         MemberPlanner.Decision decision = answer instanceof ExternalState.Known<E> known
-                ? planner.decide(countedOn.apply(known.value()), member -> drain.apply(known.value(), member))
+                ? planner.decide(
+                        countedOn.apply(known.value()),
+                        seen.hasOutdatedAnswer(),
+                        member -> drain.apply(known.value(), member))
                 : planner.decideWithout("the poll of " + state.getSimpleName() + " has no answer: "
                         + ((ExternalState.Unknown<E>) answer).reason());
         var spec = Codec.SHARED.copyModel(V1StatefulSetSpec.class, Objects.requireNonNull(set.getSpec()));

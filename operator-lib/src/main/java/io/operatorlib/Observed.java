@@ -17,6 +17,7 @@ import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.pods.Inspection;
+import io.operatorlib.internal.pods.OutdatedAnswer;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.SchemaDefaults;
 import java.time.Instant;
@@ -459,6 +460,11 @@ public final class Observed<S, T> {
     Optional<Inspection> inspection() {
         var type = Inspection.class;
         return owned.getOrDefault(type, List.of()).stream().findFirst().map(type::cast);
+    }
+
+    /** Tells whether the pods of the members have changed since the poll of their state began; false in a unit test. */
+    boolean hasOutdatedAnswer() {
+        return owned.containsKey(OutdatedAnswer.class);
     }
 
     /** Builds an observation. */

@@ -35,19 +35,20 @@ class MembersTest {
     record Drain(int member) implements ExternalAction {}
 
     private static final Kind<Spec, Void> CLUSTER = Kind.of("example.com", "v1", "Cluster", Spec.class, Void.class);
-    private static final Map<String, String> VERBS = Map.of("true", "mark", "unknown", "find", "null", "unmark");
+    private static final Map<String, String> VERBS =
+            Map.of("true", "mark", "unknown", "find", "draining", "note", "null", "unmark");
     private static final Members<Ring> KEEPING = Members.of("example.com/cluster", Ring.class, Ring::members);
     private static final Map<String, Members<Ring>> POLICIES =
             Map.of("keep", KEEPING, "delete", KEEPING.deletingClaims(), "reuse", KEEPING.reusingClaims());
 
-    /** A claim is c if it is current, m if it is marked, u if it was found beyond the size, d if it is being deleted, and - if it is missing. An empty cell is an absent StatefulSet, or no answer. */
+    /** A claim is c if it is current, r if a drain has succeeded, m if it is marked, u if it was found beyond the size, d if it is being deleted, and - if it is missing. An empty cell is an absent StatefulSet, or no answer. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             a new cluster                          | keep   | 3 |   | 0 | -     |       | 3 | ''
-            the highest member is drained first    | keep   | 1 | 3 | 3 | ccc   | 012   | 3 | drain 2
-            its claim is marked before it goes     | keep   | 1 | 3 | 3 | ccc   | 01    | 3 | mark 2, drain 1
-            then the size is lowered               | keep   | 1 | 3 | 3 | ccm   | 01    | 2 | drain 1
-            a member in the middle holds the size  | keep   | 1 | 3 | 3 | ccc   | 02    | 3 | drain 2
+            the highest member is drained first    | keep   | 1 | 3 | 3 | ccc   | 012   | 3 | drain 2, note 2
+            its claim is marked before it goes     | keep   | 1 | 3 | 3 | crr   | 01    | 3 | mark 2, drain 1
+            then the size is lowered               | keep   | 1 | 3 | 3 | crm   | 01    | 2 | drain 1
+            a member in the middle holds the size  | keep   | 1 | 3 | 3 | ccr   | 02    | 3 | drain 2
             a revert takes the mark back           | delete | 3 | 3 | 3 | ccm   | 01    | 3 | unmark 2
             a claim stays while its pod does       | delete | 2 | 2 | 3 | ccm   | 01    | 2 | ''
             a claim goes after its pod             | delete | 2 | 2 | 2 | ccm   | 01    | 2 | delete 2
@@ -60,7 +61,10 @@ class MembersTest {
             a claim that never had a member stays  | delete | 2 | 2 | 2 | ccc   | 01    | 2 | find 2
             also later                             | delete | 2 | 2 | 2 | ccu   | 01    | 2 | ''
             and it stops a scale-up                | delete | 3 | 2 | 2 | ccu   | 01    | 2 | ''
-            unless a pod shows that it had one     | delete | 2 | 2 | 3 | ccu   | 01    | 2 | mark 2
+            even if somebody has started a pod     | delete | 2 | 3 | 3 | ccu   | 01    | 2 | ''
+            a drained member need not be ready     | delete | 2 | 3 | 2 | ccr   | 01    | 3 | mark 2
+            a revert forgets the drain             | delete | 3 | 3 | 3 | ccr   | 012   | 3 | unmark 2
+            a claim from before the set is kept    | delete | 2 | 3 | 3 | ccc   | 01    | 3 | find 2
             a member that is down may be unheard   | delete | 1 | 3 | 1 | ccc   | 0     | 3 | ''
             until a user deletes its claim         | delete | 1 | 3 | 1 | cdd   | 0     | 1 | ''
             a pod's claim needs the label          | delete | 1 | 3 | 3 | cc-   | 0     | 3 | ''
@@ -163,6 +167,7 @@ class MembersTest {
             switch (claims.charAt(member)) {
                 case 'm' -> meta.putAnnotationsItem("operatorlib.io/former-member", "true");
                 case 'u' -> meta.putAnnotationsItem("operatorlib.io/former-member", "unknown");
+                case 'r' -> meta.putAnnotationsItem("operatorlib.io/former-member", "draining");
                 case 'd' -> meta.deletionTimestamp(OffsetDateTime.parse("2027-01-01T00:00:00Z"));
                 case '-' -> meta.name("data-other-shop-" + member);
                 default -> {}

@@ -5,7 +5,6 @@ import com.example.valkey.Valkey.Server;
 import com.example.valkey.Valkey.Servers;
 import com.example.valkey.ValkeyOperator.UserSpec;
 import io.operatorlib.ActionRejectedException;
-import io.operatorlib.external.Comparison;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import java.io.IOException;
@@ -21,13 +20,7 @@ record Accounts(Valkey valkey) implements ExternalClient<Accounts.Account> {
      * @param keyPrefixes one for each different copy; an empty string for a member without the account
      * @param down the members with slots that cannot be asked
      */
-    record Account(Set<String> keyPrefixes, Set<Integer> down) {
-        static Comparison compare(Account found, Account wanted) {
-            return Comparison.asWanted()
-                    .updateIf(!found.keyPrefixes().equals(wanted.keyPrefixes()), "each member has it")
-                    .waitIf(!found.down().isEmpty(), "the members " + found.down() + " are not ready");
-        }
-    }
+    record Account(Set<String> keyPrefixes, Set<Integer> down) {}
 
     @Override
     public Map<String, Account> list(ExternalCall call) throws IOException {

@@ -21,7 +21,7 @@ import java.util.Set;
 final class UserReconciler {
     // region valkey-user
     static final ExternalKind<Account> ACCOUNT = ExternalKind.of("account", Account.class)
-            .comparedBy(Account::compare)
+            .comparing(Account::keyPrefixes)
             .holdsNoData();
 
     static Controller<UserSpec, UserStatus> controller(Valkey valkey) {
@@ -36,6 +36,7 @@ final class UserReconciler {
         String account = "user-" + seen.meta().name();
         var secret = new V1Secret().metadata(seen.childMeta("login"));
         var wanted = new Account(Set.of(seen.spec().keyPrefix()), Set.of());
+        Set<Integer> down = ACCOUNT.find(seen, account).map(Account::down).orElse(Set.of());
         return Plan.of(new UserStatus(account))
                 .generate(GeneratedSecret.of(secret).password("password").renewable())
                 .applyWithPassword(
@@ -44,7 +45,7 @@ final class UserReconciler {
                         wanted,
                         requireNonNull(secret.getMetadata().getName()),
                         "password")
-                .condition(Condition.ready(true, "Created", "all members have the account " + account));
+                .condition(Condition.ready(down.isEmpty(), "Applied", "members that are down: " + down));
     }
     // endregion
 

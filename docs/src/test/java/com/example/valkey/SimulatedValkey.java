@@ -76,8 +76,8 @@ final class SimulatedValkey implements Valkey {
             hasBegun = true;
         } else if (change instanceof Change.Move move && ring.containsKey(move.to())) {
             int count = Math.min(move.slots(), disk(servers, move.from()).slots);
+            add(servers, move.to(), count); // first, because it throws if the target is down
             add(servers, move.from(), -count);
-            add(servers, move.to(), count);
         } else if (change instanceof Change.Remove remove && ring.remove(remove.member(), 0)) {
             disk(servers, remove.member()).ring = Map.of();
         }

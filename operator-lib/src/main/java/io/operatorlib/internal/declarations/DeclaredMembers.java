@@ -5,6 +5,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Observed;
 import io.operatorlib.Selection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -51,7 +52,11 @@ public record DeclaredMembers(InstanceLabel label, Class<?> state, FormerClaims 
 
         @Override
         public Object fingerprint(Observed<S, T> seen) {
-            return List.of(findAwaited(seen), InstanceLabel.fingerprintPods(seen));
+            // the pods of a Job may have the label too
+            var members = seen.watched(V1Pod.class).stream()
+                    .filter(pod -> Objects.requireNonNull(pod.getMetadata().getLabels())
+                            .containsKey("statefulset.kubernetes.io/pod-name"));
+            return List.of(findAwaited(seen), InstanceLabel.fingerprintPods(members));
         }
     }
 }

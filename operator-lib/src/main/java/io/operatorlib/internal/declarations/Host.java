@@ -127,6 +127,6 @@ public record Host<S, T>(String system, Kind<?, ?> kind, Function<Resource<S, T>
                 .map(found ->
                         found.getMetadata().getUid() + " " + found.getMetadata().getGeneration())
                 .toList();
-        return List.of(findAwaited(seen), host, InstanceLabel.fingerprintPods(seen));
+        return List.of(findAwaited(seen), host, InstanceLabel.fingerprintPods(seen.watched(V1Pod.class).stream()));
     }
 }

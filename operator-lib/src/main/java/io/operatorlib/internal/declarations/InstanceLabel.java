@@ -9,7 +9,6 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1Volume;
-import io.operatorlib.Observed;
 import io.operatorlib.Pods;
 import io.operatorlib.Resource;
 import io.operatorlib.Selection;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A label whose value names the resource to which a pod or a claim belongs. Unlike an owner reference, it is still there when that resource has gone. */
 public record InstanceLabel(String key) {
@@ -80,14 +80,14 @@ public record InstanceLabel(String key) {
     }
 
     /** Tells whether a pod is ready, and is not stopping. */
-    static boolean serves(V1Pod pod) {
+    public static boolean serves(V1Pod pod) {
         return Pods.isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null;
     }
 
-    /** A value that changes when one of the watched pods comes, goes, restarts, or begins or ceases to serve. */
-    static Object fingerprintPods(Observed<?, ?> seen) {
-        return seen.watched(V1Pod.class).stream()
-                .map(pod -> new PodState(Objects.toString(pod.getMetadata().getUid()), countRestarts(pod), serves(pod)))
+    /** A value that changes when one of the pods comes, goes, restarts, or begins or ceases to serve. */
+    static Object fingerprintPods(Stream<V1Pod> pods) {
+        return pods.map(pod ->
+                        new PodState(Objects.toString(pod.getMetadata().getUid()), countRestarts(pod), serves(pod)))
                 .toList();
     }
 

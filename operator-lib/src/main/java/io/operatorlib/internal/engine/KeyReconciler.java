@@ -260,12 +260,10 @@ final class KeyReconciler<S, T> {
         Optional<Snapshot<S, T>> snapshot;
         Optional<Failure> held;
         try {
-            snapshot = state.observer.observe(
-                    key,
-                    state.outcomes.of(key),
-                    state.poller::shown,
-                    gaps(key),
-                    seen -> workloads.addTo(seen, attempt::repeatAfter));
+            snapshot = state.observer.observe(key, state.outcomes.of(key), state.poller::shown, gaps(key), seen -> {
+                workloads.addTo(seen, attempt::repeatAfter);
+                state.poller.noteOutdatedAnswer(seen);
+            });
             snapshot.ifPresent(from -> state.observer.incompleteReads().checkSpec(kind, from.object()));
             held = snapshot.flatMap(from -> context.holds.beforePlan(state.observer.primary(), from.object()));
             // a move would count as the user's edit that ends a hold

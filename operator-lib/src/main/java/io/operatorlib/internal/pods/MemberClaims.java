@@ -22,10 +22,13 @@ record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
     /** The annotation. It and its values are stored, so they must be the same in every release. */
     static final String MARK = "operatorlib.io/former-member";
 
+    /** A drain of the member has succeeded, and further ones may follow. The claim still counts as current. */
+    static final String DRAINING = "draining";
+
     /** The library has seen the member leave. */
     static final String LEFT = "true";
 
-    /** The claim was found beyond the size of the StatefulSet. A user may have made it, so it is never deleted. */
+    /** The claim is not known to have been a member's. A user may have made it, so it is never deleted. */
     static final String FOUND = "unknown";
 
     private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
@@ -69,7 +72,11 @@ record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
 
     /** Tells whether a claim is marked, and is not being deleted. */
     static boolean isKept(V1PersistentVolumeClaim claim) {
-        return readAnnotation(claim, MARK).isPresent() && !isDeleting(claim);
+        return readAnnotation(claim, MARK).isPresent() && !isDraining(claim) && !isDeleting(claim);
+    }
+
+    static boolean isDraining(V1PersistentVolumeClaim claim) {
+        return readAnnotation(claim, MARK).equals(Optional.of(DRAINING));
     }
 
     static boolean hasLeft(V1PersistentVolumeClaim claim) {
@@ -82,7 +89,7 @@ record MemberClaims(ListMultimap<Integer, V1PersistentVolumeClaim> byOrdinal) {
 
     /** Tells whether a claim may hold data that the application needs. */
     static boolean isCurrent(V1PersistentVolumeClaim claim) {
-        return readAnnotation(claim, MARK).isEmpty() && !isDeleting(claim);
+        return !isKept(claim) && !isDeleting(claim);
     }
 
     /** The merge patch that sets the mark, or removes it for null. */

@@ -9,12 +9,10 @@ import io.kubernetes.client.openapi.models.V1StatefulSetStatus;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
-import io.operatorlib.Pods;
 import io.operatorlib.internal.declarations.DeclaredMembers;
 import io.operatorlib.internal.declarations.DeclaredMembers.FormerClaims;
 import io.operatorlib.internal.declarations.InstanceLabel;
 import io.operatorlib.internal.kube.Texts;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -145,10 +143,13 @@ public final class MemberPlanner {
      *   <li>The size covers each current claim that it covers now. Claims beyond the wanted and the counted members are marked, and all others lose their mark.
      *   <li>The size grows to the wanted one, but not over a claim that is being deleted, or that is marked and must not be reused.
      *   <li>The claim of a member that has left is deleted if the author has said so, once the StatefulSet has removed its pod.
-     *   <li>The highest counted member beyond the wanted size is drained.
+     *   <li>The highest counted member beyond the wanted size is drained, and its claims note the success.
      * </ol>
+     *
+     * @param outdated whether the pods have changed since the poll began. Nothing is then marked, lowered or deleted, because a member can get data for as
+     *     long as its pod runs
      */
-    public Decision decide(Set<Integer> counted, IntFunction<ExternalAction> drain) {
+    public Decision decide(Set<Integer> counted, boolean outdated, IntFunction<ExternalAction> drain) {
         List<String> unlabelled = findUnlabelled();
         if (!unlabelled.isEmpty()) {
             String awaited = "these claims have the label " + label + ". Add it with kubectl label: "
@@ -165,63 +166,79 @@ public final class MemberPlanner {
                 .filter(member -> member < present || claims.has(member, claim -> !MemberClaims.isDeleting(claim))));
         List<Integer> unheard = findUnheard(counted);
         int target = Math.max(wanted, Math.max(needed, sizeFor(unheard.stream())));
-        int size =
-                target < present ? Math.max(target, claims.sizeForCurrent(present)) : grow(Math.max(present, needed));
-        Plan<Void> work = planMarks(size, target).and(planDeletions(size));
+        int size = target < present && !outdated
+                ? Math.max(target, claims.sizeForCurrent(present))
+                : grow(Math.max(present, needed));
+        Plan<Void> work =
+                outdated ? Plan.withoutStatus() : planMarks(size, target).and(planDeletions(size));
         Optional<Integer> leaving =
                 counted.stream().filter(member -> member >= wanted).max(Integer::compare);
         if (leaving.isPresent()) {
             work = work.run(Objects.requireNonNull(drain.apply(leaving.get()), "the drain has returned null"));
+            for (V1PersistentVolumeClaim claim : claims.find(leaving.get()::equals, MemberClaims::isCurrent)) {
+                work = MemberClaims.isDraining(claim)
+                        ? work
+                        : work.patch(claim, MemberClaims.toPatch(MemberClaims.DRAINING));
+            }
         }
-        Optional<String> obstacle = findKeptClaims(size, /* deletesSoon= */ policy == FormerClaims.DELETED);
+        Optional<String> obstacle = describeUnheard(unheard)
+                .or(() -> findKeptClaims(size, /* deletesSoon= */ policy == FormerClaims.DELETED));
         Optional<String> awaited = describeUnheard(unheard)
                 .or(() -> leaving.or(() -> Optional.of(size - 1).filter(last -> last >= wanted))
-                        .map(member -> "member " + member + " has left"))
+                        .map(member -> "member " + member + " has left"
+                                + (member < size ? "" : ". It has no pod, and no claim with the label " + label)))
                 .or(() -> obstacle)
                 .or(() -> describeDeletions(size));
         int stillCounted = Math.max(
                 needed,
                 sizeFor(IntStream.range(0, Math.min(size, countedBefore))
-                        .filter(member -> !isReady(member))
+                        .filter(member -> outdated || !isReady(member))
                         .boxed()));
         return new Decision(
                 size,
                 toRecords(size, stillCounted),
                 work,
                 awaited,
-                obstacle.isPresent() && obstacle.equals(awaited),
+                !outdated && obstacle.isPresent() && obstacle.equals(awaited),
                 Optional.empty());
     }
 
     private boolean isReady(int member) {
-        return Optional.ofNullable(pods.get(member)).filter(Pods::isReady).isPresent();
+        return Optional.ofNullable(pods.get(member))
+                .filter(InstanceLabel::serves)
+                .isPresent();
     }
 
     /**
-     * The members beyond the wanted size that the answer does not name, although they may hold data and could not be asked. An answer can come from
-     * a member that has lost its volume, and so knows of no others. A member may hold data if it was counted, or if its claim is older than the records.
+     * The members beyond the wanted size that the answer does not name, although they could not be asked, were never drained, and may hold data. An answer can
+     * come from a member that has lost its volume, and so knows of no others.
      */
     private List<Integer> findUnheard(Set<Integer> counted) {
-        Optional<OffsetDateTime> recordsBegin =
-                live.map(set -> set.getMetadata().getCreationTimestamp());
-        Predicate<V1PersistentVolumeClaim> isOlder =
-                claim -> Optional.ofNullable(claim.getMetadata().getCreationTimestamp())
-                        .flatMap(created -> recordsBegin.map(created::isBefore))
-                        .orElse(true);
         return claims.byOrdinal().keySet().stream()
                 .filter(member -> member >= wanted && member < present && !counted.contains(member) && !isReady(member))
                 .filter(member -> claims.has(
                         member,
-                        claim -> MemberClaims.isCurrent(claim) && (member < countedBefore || isOlder.test(claim))))
+                        claim -> MemberClaims.isCurrent(claim)
+                                && !MemberClaims.isDraining(claim)
+                                && (member < countedBefore || isOlderThanRecords(claim))))
                 .toList();
     }
 
+    /** The records are on the StatefulSet, so nothing is known of the life of such a claim. */
+    private boolean isOlderThanRecords(V1PersistentVolumeClaim claim) {
+        return Optional.ofNullable(claim.getMetadata().getCreationTimestamp())
+                .flatMap(created -> live.map(set -> set.getMetadata().getCreationTimestamp())
+                        .map(created::isBefore))
+                .orElse(true);
+    }
+
     private Optional<String> describeUnheard(List<Integer> members) {
-        return Optional.of(members)
-                .filter(any -> !members.isEmpty())
-                .map(any -> "the members " + members
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the members " + members
                         + " are ready. The application does not name them, but they may still hold data."
-                        + " If they are lost for good, delete their claims: "
+                        + " If they have left for good, annotate their claims with " + MemberClaims.MARK + "="
+                        + MemberClaims.LEFT + ": "
                         + listNames(claims.find(members::contains, MemberClaims::isCurrent)));
     }
 
@@ -229,7 +246,7 @@ public final class MemberPlanner {
     private List<String> findUnlabelled() {
         var names = new ArrayList<String>();
         pods.forEach((ordinal, pod) -> {
-            if (ordinal < present && Pods.isReady(pod) && !MemberClaims.isDeleting(pod)) {
+            if (ordinal < present && InstanceLabel.serves(pod)) {
                 prefixes.stream()
                         .map(prefix -> prefix + "-" + ordinal)
                         .filter(InstanceLabel.listClaims(pod)::contains)
@@ -251,25 +268,41 @@ public final class MemberPlanner {
         return Math.max(from, Math.min(wanted, firstBlocked));
     }
 
-    /** The controller of the StatefulSet may create a claim and its pod after the size was lowered. So a pod also proves that a claim was a member's. */
     private Plan<Void> planMarks(int size, int target) {
         Plan<Void> plan = Plan.withoutStatus();
         for (var entry : claims.byOrdinal().entries()) {
             int ordinal = entry.getKey();
             V1PersistentVolumeClaim claim = entry.getValue();
-            boolean wasMember = ordinal < present || pods.containsKey(ordinal);
-            if (ordinal < Math.min(size, target) && MemberClaims.isKept(claim)) {
+            if (MemberClaims.isDraining(claim)
+                    ? ordinal < wanted
+                    : ordinal < Math.min(size, target) && MemberClaims.isKept(claim)) {
                 plan = plan.patch(claim, MemberClaims.toPatch(null));
-            } else if (ordinal >= target
-                    && wasMember
-                    && !MemberClaims.hasLeft(claim)
-                    && !MemberClaims.isDeleting(claim)) {
-                plan = plan.patch(claim, MemberClaims.toPatch(MemberClaims.LEFT));
             } else if (ordinal >= target && MemberClaims.isCurrent(claim)) {
-                plan = plan.patch(claim, MemberClaims.toPatch(MemberClaims.FOUND));
+                plan = plan.and(chooseMark(ordinal, claim)
+                        .map(mark -> Plan.<Void>withoutStatus().patch(claim, MemberClaims.toPatch(mark)))
+                        .orElse(Plan.withoutStatus()));
             }
         }
         return plan;
+    }
+
+    /**
+     * Chooses the mark for a claim that the application does not need.
+     *
+     * <ol>
+     *   <li>It was a member's if that member was counted or drained, or if this StatefulSet has made it for a pod.
+     *   <li>Otherwise a user may have made it.
+     *   <li>Beyond the size, that is decided only when the StatefulSet's controller has caught up, because it may be about to create the pod.
+     * </ol>
+     */
+    private Optional<String> chooseMark(int ordinal, V1PersistentVolumeClaim claim) {
+        boolean hasPlace = ordinal < present || pods.containsKey(ordinal);
+        if (ordinal < countedBefore || MemberClaims.isDraining(claim) || (hasPlace && !isOlderThanRecords(claim))) {
+            return Optional.of(MemberClaims.LEFT);
+        }
+        return Optional.of(MemberClaims.FOUND)
+                .filter(any ->
+                        hasPlace || live.filter(MemberPlanner::hasSeenItsSpec).isPresent());
     }
 
     private Plan<Void> planDeletions(int size) {

@@ -26,6 +26,7 @@ import io.operatorlib.internal.engine.systems.ManagedSystems;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.log.LogScope;
 import io.operatorlib.internal.log.Loggers;
+import io.operatorlib.internal.pods.OutdatedAnswer;
 import io.operatorlib.internal.queue.Backoff;
 import io.operatorlib.internal.queue.Shares;
 import io.operatorlib.spi.Scheduler;
@@ -359,30 +360,27 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         }
     }
 
-    /**
-     * Tells whether the plan has to wait for the state of the members, whose arrival causes a reconcile.
-     *
-     * <ol>
-     *   <li>It waits for a pending state, or each action and each restart would change the conditions.
-     *   <li>It waits instead of using an answer from before a change of the pods. A member can get data for as long as its pod runs.
-     * </ol>
-     */
+    /** Tells whether the state of the members is about to arrive. No plan is made before, or each action and each restart would change the conditions. */
     public boolean awaitMembers(Observed<S, T> seen) {
-        if (controller.members().isEmpty() || seen.deleting()) {
-            return false;
-        }
-        var slot = new Slot(seen.meta().key(), controller.members().get().state());
-        ExternalState<?> state = seen.externalState(slot.type());
-        if (state instanceof ExternalState.Unknown<?> unknown) {
-            return unknown.pending();
-        }
-        boolean outdated =
-                !table.isCurrent(slot, state, fingerprintInputs(Objects.requireNonNull(polls.get(slot.type())), seen));
-        if (outdated) {
-            table.refresh(slot, scheduler.nanoTime() + SHORTEST_INTERVAL.toNanos());
-            gate.open();
-        }
-        return outdated;
+        return !seen.deleting()
+                && controller.members().isPresent()
+                && seen.externalState(controller.members().get().state()) instanceof ExternalState.Unknown<?> unknown
+                && unknown.pending();
+    }
+
+    /** Notes in an observation that its answer about the members is older than a change of their pods. The next answer then causes a reconcile. */
+    public void noteOutdatedAnswer(Observed.Builder<S, T> observation) {
+        controller.members().ifPresent(members -> {
+            Observed<S, T> seen = observation.build();
+            var slot = new Slot(seen.meta().key(), members.state());
+            ExternalState<?> state = seen.externalState(slot.type());
+            Object inputs = fingerprintInputs(Objects.requireNonNull(polls.get(slot.type())), seen);
+            if (state.known().isPresent() && !table.isCurrent(slot, state, inputs)) {
+                observation.owned(OutdatedAnswer.class, List.of(OutdatedAnswer.OF_MEMBERS));
+                table.refresh(slot, scheduler.nanoTime() + SHORTEST_INTERVAL.toNanos());
+                gate.open();
+            }
+        });
     }
 
     /** The state of members is polled faster while it changes. */

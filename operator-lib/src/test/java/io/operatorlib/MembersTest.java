@@ -1,5 +1,6 @@
 package io.operatorlib;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,7 +88,7 @@ class MembersTest {
             @Nullable String counted,
             int size,
             String work) {
-        Plan<Void> plan = plan(POLICIES.get(policy), observe(wanted, live, pods, claims, counted));
+        Plan<Void> plan = plan(requireNonNull(POLICIES.get(policy)), observe(wanted, live, pods, claims, counted));
 
         assertThat(plan.applied(V1StatefulSet.class).get(0).getSpec().getReplicas())
                 .as(story)

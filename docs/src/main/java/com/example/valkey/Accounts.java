@@ -10,7 +10,6 @@ import io.operatorlib.external.ExternalClient;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The account of a ValkeyUser. Each member has a copy of its own, and forgets it in a restart. The owner key is the account's name. */
@@ -18,7 +17,7 @@ record Accounts(Valkey valkey) implements ExternalClient<Accounts.Account> {
     // region valkey-accounts
     /**
      * @param keyPrefixes one for each different copy; an empty string for a member without the account
-     * @param down the members with slots that cannot be asked
+     * @param down the members that cannot be asked
      */
     record Account(Set<String> keyPrefixes, Set<Integer> down) {}
 
@@ -53,10 +52,10 @@ record Accounts(Valkey valkey) implements ExternalClient<Accounts.Account> {
 
     /** Valkey is asked, because the pods lack a member that is being replaced. */
     private Set<Integer> findDown(Servers servers) throws IOException {
-        var down = new TreeMap<>(valkey.ring(servers).slots());
-        down.entrySet()
-                .removeIf(member -> member.getValue() == 0 || servers.ready().containsKey(member.getKey()));
-        return down.keySet();
+        var down = new TreeSet<>(valkey.ring(servers).members());
+        down.addAll(servers.silent());
+        down.removeAll(servers.ready().keySet());
+        return down;
     }
 
     @Override

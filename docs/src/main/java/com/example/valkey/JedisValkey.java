@@ -34,7 +34,7 @@ final class JedisValkey implements Valkey {
         Map<Integer, ClusterNodes> views = readViews(servers);
         List<ClusterNodes> informed =
                 views.values().stream().filter(ClusterNodes::knowsSlots).toList();
-        if (informed.isEmpty() && (servers.someSilent() || !views.containsKey(0))) {
+        if (informed.isEmpty() && (!servers.silent().isEmpty() || !views.containsKey(0))) {
             throw new IOException("no member that answers knows the slots");
         }
         var slots = new TreeMap<Integer, Integer>();

@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The calls of Valkey, behind an interface so that tests can replace them. */
 interface Valkey {
@@ -60,12 +62,12 @@ interface Valkey {
     /**
      * The members that can be asked.
      *
-     * @param someSilent whether another pod has started, and is not ready
+     * @param silent those whose pods have started, and are not ready
      */
-    record Servers(SortedMap<Integer, Server> ready, boolean someSilent) {
+    record Servers(SortedMap<Integer, Server> ready, Set<Integer> silent) {
         static Servers of(List<V1Pod> pods, String password) {
             var ready = new TreeMap<Integer, Server>();
-            boolean someSilent = false;
+            var silent = new TreeSet<Integer>();
             for (V1Pod pod : pods) {
                 String name = requireNonNull(pod.getMetadata().getLabels()).get("statefulset.kubernetes.io/pod-name");
                 if (name == null) {
@@ -75,11 +77,11 @@ interface Valkey {
                         pod.getStatus() == null ? null : pod.getStatus().getPodIP();
                 if (address != null && Pods.isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null) {
                     ready.put(ordinal(name), new Server(address, password));
-                } else {
-                    someSilent |= address != null;
+                } else if (address != null) {
+                    silent.add(ordinal(name));
                 }
             }
-            return new Servers(ready, someSilent);
+            return new Servers(ready, silent);
         }
 
         static int ordinal(String pod) {

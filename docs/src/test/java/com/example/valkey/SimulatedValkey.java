@@ -40,7 +40,7 @@ final class SimulatedValkey implements Valkey {
                 joined.add(member.ordinal());
             }
         }
-        if (slots.isEmpty() && (servers.someSilent() || !servers.ready().containsKey(0))) {
+        if (slots.isEmpty() && (!servers.silent().isEmpty() || !servers.ready().containsKey(0))) {
             throw new IOException("no member that answers knows the slots");
         }
         return new Ring(slots, joined);

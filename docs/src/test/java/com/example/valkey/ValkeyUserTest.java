@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -166,6 +167,19 @@ class ValkeyUserTest {
 
         shop.valkey.hasBegun = false; // the user gives up the keys
         shop.cluster.delete(V1PersistentVolumeClaim.class, "data-shop-valkey-0");
+        awaitDeletion();
+    }
+
+    @Test
+    void aDeletionWaitsForAMemberThatHasNoSlotsYet() {
+        shop.open(1).failingPods = Set.of("shop-valkey-1");
+        shop.resize(2);
+        shop.sim.pass(SOON);
+        shop.cluster.delete(USER, "cart");
+        shop.sim.pass(SOON);
+        assertThat(reconciled()).contains("the members [1] are not ready");
+
+        shop.resize(1);
         awaitDeletion();
     }
 }

@@ -29,6 +29,7 @@ class ShopChaosTest {
         var scenario = ChaosScenario.ofFixture("shop", ShopChaosTest::startCluster, cluster -> cluster)
                 .given(SHOP, "a", new Shop.Spec("USD"))
                 .edit("another currency", SHOP, "a", spec -> new Shop.Spec("EUR"))
+                .withoutCheck("outages", "the billing system does not use SimPorts yet")
                 .eventually(
                         "the status shows it",
                         cluster -> cluster.get(SHOP, "a")

@@ -91,7 +91,7 @@ class ValkeyMembersTest {
     void aClaimIsNotDeletedOnAnAnswerFromBeforeItsPodHasGone() {
         shop.open(2).resize(1);
         shop.sim.eventually(SOON, "the size is lowered", () -> shop.replicas() == 1);
-        var disks = shop.valkey.members.disks("shop-valkey");
+        var disks = List.copyOf(shop.valkey.members.disks("shop-valkey").values());
         disks.get(1).ring = disks.get(0).ring;
         for (int member : List.of(0, 1)) {
             disks.get(member).slots = Ring.SLOTS / 2;
@@ -145,7 +145,7 @@ class ValkeyMembersTest {
     @Test
     void membersThatVanishFromTheAnswerWhileTheyAreDownKeepTheirClaims() {
         shop.open(3).valkey.hasBegun = false; // the first volume is lost
-        var first = shop.valkey.members.disks("shop-valkey").get(0);
+        var first = shop.valkey.members.disks("shop-valkey").values().iterator().next();
         first.ring = new TreeMap<>(Map.of(0, Ring.SLOTS));
         shop.failingPods = Set.of("shop-valkey-1", "shop-valkey-2");
         shop.sim.pass(Duration.ofSeconds(1));

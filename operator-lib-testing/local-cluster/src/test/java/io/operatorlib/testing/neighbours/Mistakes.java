@@ -69,7 +69,11 @@ final class Mistakes {
 
     private static Plan<Status> pruned(Plan<Status> plan, Observed<Spec, Status> seen, List<V1ConfigMap> candidates) {
         for (var map : candidates) {
-            plan = (seen.meta().name() + "-settings").equals(map.getMetadata().getName()) ? plan : plan.delete(map);
+            plan = Objects.equals(
+                            seen.childMeta("settings").getName(),
+                            map.getMetadata().getName())
+                    ? plan
+                    : plan.delete(map);
         }
         return plan;
     }

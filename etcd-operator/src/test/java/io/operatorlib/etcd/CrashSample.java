@@ -1,7 +1,7 @@
 package io.operatorlib.etcd;
 
 import io.operatorlib.testing.FaultReport;
-import io.operatorlib.testing.internal.Scenario;
+import io.operatorlib.testing.internal.injection.Scenario;
 import io.operatorlib.testing.internal.injection.CrashPoints;
 import testsupport.Samples;
 

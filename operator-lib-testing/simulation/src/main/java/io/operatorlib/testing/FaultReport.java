@@ -1,7 +1,7 @@
 package io.operatorlib.testing;
 
-import io.operatorlib.testing.internal.InjectionResults;
-import io.operatorlib.testing.internal.InjectionRuns;
+import io.operatorlib.testing.internal.injection.InjectionResults;
+import io.operatorlib.testing.internal.injection.InjectionRuns;
 import io.operatorlib.testing.internal.ThreadLines;
 import java.time.Duration;
 import java.util.List;

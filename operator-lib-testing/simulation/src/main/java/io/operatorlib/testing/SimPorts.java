@@ -4,8 +4,8 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
-import io.operatorlib.testing.internal.Kernel;
-import io.operatorlib.testing.internal.ProcessRun;
+import io.operatorlib.testing.internal.kernel.Kernel;
+import io.operatorlib.testing.internal.kernel.ProcessRun;
 import io.operatorlib.testing.internal.api.Effects;
 import io.operatorlib.testing.internal.api.Network;
 import io.operatorlib.testing.internal.api.SimKubeApi;
@@ -91,7 +91,7 @@ public final class SimPorts {
         }
         R answer = process.isOperator() ? kernel.external().read(what, body) : body.get();
         effects.read(what, answer);
-        kernel.journal().addRead(kernel.current());
+        kernel.current().recordRead();
         return answer;
     }
 

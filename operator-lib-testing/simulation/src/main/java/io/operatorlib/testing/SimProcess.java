@@ -1,7 +1,7 @@
 package io.operatorlib.testing;
 
-import io.operatorlib.testing.internal.Kernel;
-import io.operatorlib.testing.internal.ProcessRun;
+import io.operatorlib.testing.internal.kernel.Kernel;
+import io.operatorlib.testing.internal.kernel.ProcessRun;
 import io.operatorlib.testing.internal.api.Network;
 import java.time.Duration;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
-import io.operatorlib.testing.internal.Scenario;
+import io.operatorlib.testing.internal.injection.Scenario;
 import io.operatorlib.testing.internal.injection.CrashPoints;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -10,7 +10,7 @@ import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.internal.Scenario;
+import io.operatorlib.testing.internal.injection.Scenario;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.operatorlib.testing.chaos;
 
 import com.google.common.base.CaseFormat;
 import io.operatorlib.testing.internal.BlindSpot;
-import io.operatorlib.testing.internal.InjectionRuns;
+import io.operatorlib.testing.internal.injection.InjectionRuns;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

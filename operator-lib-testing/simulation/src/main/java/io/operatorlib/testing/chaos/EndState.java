@@ -12,7 +12,7 @@ import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
-import io.operatorlib.testing.internal.checks.SettingsHistory;
+import io.operatorlib.testing.internal.state.SettingsHistory;
 import io.operatorlib.testing.internal.state.Consensus;
 import io.operatorlib.testing.internal.state.Difference;
 import io.operatorlib.testing.internal.state.Field;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Tells exceptions that reveal a bug of a program, such as a {@code NullPointerException}, from those that report what an
  * outside system answered.
  */
-final class BugExceptions {
+public final class BugExceptions {
     /** The packages of exceptions that no client throws because of a server's answer. */
     private static final Set<String> LANGUAGE = Set.of("java.lang", "java.util");
 
@@ -21,7 +21,7 @@ final class BugExceptions {
     private BugExceptions() {}
 
     /** Whether an exception and all its causes are of these packages: none reports a request, a file or a socket. */
-    static boolean isOne(Throwable thrown) {
+    public static boolean isOne(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             boolean language = LANGUAGE.contains(cause.getClass().getPackageName());
             boolean interrupted = cause instanceof InterruptedException;
@@ -33,7 +33,7 @@ final class BugExceptions {
     }
 
     /** A line of advice if the exception comes from a real network client that bypasses the simulation; else empty. */
-    static String advice(Throwable thrown) {
+    public static String advice(Throwable thrown) {
         var classes = new ArrayList<String>();
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException) {
@@ -48,7 +48,7 @@ final class BugExceptions {
     }
 
     /** The code position outside the JDK that threw an exception; empty if it is not known. */
-    static String place(Throwable thrown) {
+    public static String place(Throwable thrown) {
         return Stream.of(thrown.getStackTrace())
                 .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)[.].*"))
                 .findFirst()

@@ -17,7 +17,7 @@ public final class EventLog {
     private static final int KEPT = 150;
 
     /** The event that another actor runs now. It is part of the log, but not of a report, which it would fill. */
-    static final String SWITCH = "runs";
+    public static final String SWITCH = "runs";
 
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
@@ -35,12 +35,12 @@ public final class EventLog {
     private long hash = FNV_BASIS;
 
     /** @param sink gets every line; null if nothing reads them all */
-    EventLog(@Nullable Consumer<String> sink) {
+    public EventLog(@Nullable Consumer<String> sink) {
         this.sink = sink;
     }
 
     /** Adds an event. */
-    void add(long nanos, String actor, String what, long digest) {
+    public void add(long nanos, String actor, String what, long digest) {
         mix(nanos);
         hash = digest(hash, actor);
         hash = digest(hash, what);
@@ -63,12 +63,12 @@ public final class EventLog {
         return ((long) text.length() << 32) ^ FNV_BASIS ^ Integer.toUnsignedLong(text.hashCode());
     }
 
-    long hash() {
+    public long hash() {
         return hash;
     }
 
     /** The last events, without the switches between actors. */
-    List<String> lastLines() {
+    public List<String> lastLines() {
         var lines = new ArrayList<String>(last.size());
         last.forEach(entry -> lines.add(entry.toString()));
         return lines;

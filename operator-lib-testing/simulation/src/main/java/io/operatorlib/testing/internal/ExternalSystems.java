@@ -73,7 +73,7 @@ public final class ExternalSystems {
     private boolean refused;
     private boolean asked;
 
-    ExternalSystems(LongSupplier nanos) {
+    public ExternalSystems(LongSupplier nanos) {
         this.nanos = nanos;
         this.slowObjects = new SlowObjects(nanos);
     }
@@ -189,7 +189,7 @@ public final class ExternalSystems {
         return writes;
     }
 
-    void recordPoll(String resource, Class<?> type, ExternalState<?> state, long nextAt) {
+    public void recordPoll(String resource, Class<?> type, ExternalState<?> state, long nextAt) {
         var poll = new Poll(resource, type);
         lastPollDue = Math.max(lastPollDue, nextAt);
         if (state instanceof ExternalState.Known<?> known) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 public final class Journal {
     /** The beginning of the name of a step that runs an external action. */
-    static final String ACTION = StepName.ofAction("").text();
+    public static final String ACTION = StepName.ofAction("").text();
 
     /** Entries before a fault: the plan that it interrupted. */
     private static final int BEFORE = 4;
@@ -94,32 +94,31 @@ public final class Journal {
     }
 
     /** Adds an effect that an actor of the operator is about to have. */
-    public Entry addEffect(Actor actor, String what, boolean external) {
-        var entry = new Entry(actor.kernel.nanos(), external ? Type.EXTERNAL : Type.WRITE, what);
+    public Entry addEffect(long nanos, String step, String resource, String what, boolean external) { var entry = new Entry(nanos, external ? Type.EXTERNAL : Type.WRITE, what);
         entries.add(entry);
         effects.add(entry);
-        entry.step = actor.step.isEmpty() ? "" : actor.step + " for " + actor.resource;
+        entry.step = step.isEmpty() ? "" : step + " for " + resource;
         entry.number = effects.size();
         entry.problem = "not sent";
         if (external) {
-            calls.remove(running.remove(actor.resource));
+            calls.remove(running.remove(resource));
             calls.add(entry);
         }
         return entry;
     }
 
     /** An action that reads a simulated system would also write to it, so only its effects count. */
-    public void addRead(Actor actor) {
-        if (actor.step.startsWith(ACTION)) {
-            calls.remove(running.remove(actor.resource));
+    public void addRead(String step, String resource) {
+        if (step.startsWith(ACTION)) {
+            calls.remove(running.remove(resource));
         }
     }
 
-    void addNote(long nanos, String what, boolean fault) {
+    public void addNote(long nanos, String what, boolean fault) {
         entries.add(new Entry(nanos, fault ? Type.FAULT : Type.NOTE, what));
     }
 
-    void addStep(String step, String resource) {
+    public void addStep(String step, String resource) {
         running.remove(resource);
         if (step.startsWith(ACTION)) {
             actions.add(step);
@@ -142,7 +141,7 @@ public final class Journal {
     }
 
     /** The step of an effect, which is counted from 1; empty if it has none. */
-    String stepOf(int effect) {
+    public String stepOf(int effect) {
         return effect > size() ? "" : shorten(effects.get(effect - 1).step);
     }
 

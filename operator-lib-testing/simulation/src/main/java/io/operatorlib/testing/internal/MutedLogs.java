@@ -40,7 +40,7 @@ public final class MutedLogs {
     }
 
     /** The body of a new thread, which is muted if the current thread is. */
-    static Runnable inherited(Runnable body) {
+    public static Runnable inherited(Runnable body) {
         if (!isMuted()) {
             return body;
         }

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal;
 
+import java.time.Instant;
 import com.google.gson.JsonObject;
 import io.operatorlib.Outcome;
 import io.operatorlib.ValueInternals;
@@ -43,13 +44,13 @@ public final class OperatorErrors {
         this.generated = generated;
     }
 
-    void addStep(String step) {
+    public void addStep(String step) {
         if (step.equals(StepName.PLAN.text())) {
             reconciles++;
         }
     }
 
-    void addException(String where, Throwable e) {
+    public void addException(String where, Throwable e) {
         boolean inReconciler = where.startsWith("the reconciler of ");
         if (inReconciler) {
             thrown++;
@@ -92,7 +93,7 @@ public final class OperatorErrors {
         return shorten(answer.startsWith("{") ? Json.text(Json.parse(answer), "message") : answer);
     }
 
-    void setHarmless(String kind, Predicate<Outcome.Failed> readyDespite) {
+    public void setHarmless(String kind, Predicate<Outcome.Failed> readyDespite) {
         harmless.merge(kind, readyDespite, Predicate::or);
     }
 
@@ -104,7 +105,7 @@ public final class OperatorErrors {
                 Json.key(workload).name());
         var failure = new StepFailure(step, Outcome.Cause.OTHER, "RolloutFailed", "no pod is ready", /* alone= */ true);
         return harmless.getOrDefault(kind, failed -> false)
-                .test(ValueInternals.toOutcome(failure, SimScheduler.BEGINNING, 1));
+                .test(ValueInternals.toOutcome(failure, Instant.EPOCH, 1));
     }
 
     public boolean hasException() {

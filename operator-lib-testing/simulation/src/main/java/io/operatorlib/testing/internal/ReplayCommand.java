@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal;
 
+import io.operatorlib.testing.internal.cores.RunningCheck;
 import java.util.List;
 
 /** The Maven command that repeats a failed test. */

@@ -109,35 +109,35 @@ public final class Stages {
                 : locate(point);
     }
 
-    boolean isIdleAt(InjectionPoint point) {
+    public boolean isIdleAt(InjectionPoint point) {
         return locate(point).stage() == IDLE;
     }
 
-    boolean areMarked() {
+    public boolean areMarked() {
         return stage > 0;
     }
 
     /** The second fault of a pair has no place in a run without faults. */
-    boolean canShare(InjectionPoint point) {
+    public boolean canShare(InjectionPoint point) {
         return !(point instanceof CrashPair) && stageOf(point) != IDLE;
     }
 
-    int stageOf(InjectionPoint point) {
+    public int stageOf(InjectionPoint point) {
         return locateFault(point).stage();
     }
 
     /** Whether the effect with this number is the first of its stage. */
-    boolean beginsStage(int effect) {
+    public boolean beginsStage(int effect) {
         return effect == 1
                 || effects.get(effect - 2).stage() != effects.get(effect - 1).stage();
     }
 
-    boolean writesEvent(int effect) {
+    public boolean writesEvent(int effect) {
         return EVENT.matcher(effects.get(effect - 1).what()).matches();
     }
 
     /** Makes this a shared run, with these points of a run without faults, in their order. */
-    void plan(List<InjectionPoint> points, Stages faultFree) {
+    public void plan(List<InjectionPoint> points, Stages faultFree) {
         for (InjectionPoint point : points) {
             planned.put(faultFree.locateFault(point), point);
             if (point instanceof BlindSpot missed && missed.way().stale()) {
@@ -147,7 +147,7 @@ public final class Stages {
     }
 
     /** The planned faults that were injected. */
-    List<InjectionPoint> reached() {
+    public List<InjectionPoint> reached() {
         return List.copyOf(reached);
     }
 }

@@ -16,7 +16,7 @@ public final class UnreadReports {
 
     private UnreadReports() {}
 
-    static void add(FaultReport report) {
+    public static void add(FaultReport report) {
         List<FaultReport> reports = OF_TEST.get();
         if (reports != null && SimInternals.hasUnreadFailures(report)) {
             reports.add(report);

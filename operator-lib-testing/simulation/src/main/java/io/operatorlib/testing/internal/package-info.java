@@ -1,6 +1,5 @@
 /**
- * The simulation's internals, which can change with every version: the deterministic scheduler, and the runs that
- * inject one fault each.
+ * The simulation's internals, which can change with every version: what one run records, and the checks that hold in every run.
  */
 @NullMarked
 package io.operatorlib.testing.internal;

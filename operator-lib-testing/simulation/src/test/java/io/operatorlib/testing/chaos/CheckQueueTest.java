@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.operatorlib.testing.internal.ParallelRuns;
+import io.operatorlib.testing.internal.cores.ParallelRuns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.chaos.Shops.Status;
-import io.operatorlib.testing.internal.InjectionRuns;
+import io.operatorlib.testing.internal.injection.InjectionRuns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

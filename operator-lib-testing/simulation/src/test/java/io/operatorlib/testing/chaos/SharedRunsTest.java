@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.operatorlib.testing.chaos.Topics.Bug;
-import io.operatorlib.testing.internal.InjectionRuns;
+import io.operatorlib.testing.internal.injection.InjectionRuns;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DynamicTest;

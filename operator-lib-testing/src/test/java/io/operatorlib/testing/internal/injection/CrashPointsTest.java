@@ -13,8 +13,6 @@ import io.operatorlib.testing.Program;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimPorts;
 import io.operatorlib.testing.SimulationFailure;
-import io.operatorlib.testing.internal.InjectionRuns;
-import io.operatorlib.testing.internal.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,8 +7,8 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.Crashed;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
-import io.operatorlib.testing.internal.Kernel;
-import io.operatorlib.testing.internal.ProcessRun;
+import io.operatorlib.testing.internal.kernel.Kernel;
+import io.operatorlib.testing.internal.kernel.ProcessRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -313,7 +313,7 @@ public final class Effects {
     }
 
     private <R> Supplier<R> addToJournal(String what, boolean external, Supplier<R> effect) {
-        Journal.Entry entry = kernel.journal().addEffect(kernel.current(), what, external);
+        Journal.Entry entry = kernel.current().recordEffect(what, external);
         return () -> {
             entry.setProblem("failed"); // stays if the effect throws
             R result = effect.get();

@@ -2,8 +2,8 @@ package io.operatorlib.testing.internal.api;
 
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.testing.internal.BlindSpot;
-import io.operatorlib.testing.internal.Kernel;
-import io.operatorlib.testing.internal.ProcessRun;
+import io.operatorlib.testing.internal.kernel.Kernel;
+import io.operatorlib.testing.internal.kernel.ProcessRun;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

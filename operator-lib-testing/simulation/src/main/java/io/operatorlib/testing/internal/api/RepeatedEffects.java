@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.testing.internal.Invariants;
-import io.operatorlib.testing.internal.Kernel;
+import io.operatorlib.testing.internal.kernel.Kernel;
 import io.operatorlib.testing.internal.state.Glob;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -6,8 +6,6 @@ import io.operatorlib.testing.InjectionPoint;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.CrashPair;
-import io.operatorlib.testing.internal.InjectionRuns;
-import io.operatorlib.testing.internal.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,6 @@ import io.operatorlib.testing.InjectionPoint;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.BlindSpot;
-import io.operatorlib.testing.internal.InjectionRuns;
-import io.operatorlib.testing.internal.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

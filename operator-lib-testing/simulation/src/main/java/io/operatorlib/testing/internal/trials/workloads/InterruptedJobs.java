@@ -1,0 +1,277 @@
+package io.operatorlib.testing.internal.trials.workloads;
+
+import io.operatorlib.testing.internal.trials.Judge;
+import io.operatorlib.testing.internal.trials.Messages;
+import io.operatorlib.testing.internal.trials.Violation;
+import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.ObjectKey;
+import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.PodWebhook;
+import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A Job of the operator fails for a cause that then ends, or a user deletes it while it runs.
+ *
+ * <p><b>Flow.</b> A webhook keeps the pods of one Job pending → the Job gets the condition {@code Failed}, or is deleted → a user deletes a
+ * failed Job that the operator has left. Every later Job succeeds.
+ *
+ * <p><b>Guarantees.</b> Unless the operator retries by itself, it names the failed Job, and does not claim success. In the end the work has
+ * run again, and the resources are as without the interruption.
+ *
+ * <p><b>Limits.</b> The Jobs of a cleanup and those of a CronJob are not interrupted.
+ */
+public final class InterruptedJobs {
+    /** Long enough for the operator to see that the Job runs. */
+    private static final Duration RUNNING = Duration.ofSeconds(10);
+
+    /** What Kubernetes reports at the end of a Job's attempts. */
+    private static final String FAILED = """
+            {"status": {"active": 0, "ready": 0, "failed": %d, "conditions": [
+              {"type": "FailureTarget", %2$s}, {"type": "Failed", %2$s}]}}""";
+
+    private static final String CONDITION = """
+            "status": "True", "reason": "BackoffLimitExceeded", "message": "the pods have failed", "lastTransitionTime": "%s"\
+            """;
+
+    /** Kubernetes' default. */
+    private static final int BACKOFF_LIMIT = 6;
+
+    private final Stage stage;
+    private final Judge judge;
+
+    /** The end of the interrupted step in the undisturbed run. */
+    private final Phase usual;
+
+    /** The position of the interrupted Job among those of its step, because its name can be random. */
+    private final int position;
+
+    /** The creations of the operator's Jobs since that step began. */
+    private final List<History.Change> created = new ArrayList<>();
+
+    private final List<ObjectKey> heldPods = new ArrayList<>();
+
+    /** How many of those Jobs were created before the interruption. */
+    private int createdBefore;
+
+    private InterruptedJobs(Stage stage, Judge judge, Phase usual, int position) {
+        this.stage = stage;
+        this.judge = judge;
+        this.usual = usual;
+        this.position = position;
+    }
+
+    public static List<Trial> failing(Survey survey, Judge judge) {
+        return derive(survey, judge, " fails ", InterruptedJobs::fail);
+    }
+
+    public static List<Trial> deleted(Survey survey, Judge judge) {
+        return derive(survey, judge, " is deleted while it runs ", InterruptedJobs::delete);
+    }
+
+    /** One run for each Job of the setup, and one for the first edit that starts it: a resource that was ready takes another path. */
+    private static List<Trial> derive(Survey survey, Judge judge, String what, Consumer<InterruptedJobs> interrupt) {
+        var trials = new ArrayList<Trial>();
+        var ofEdits = new HashSet<ObjectKey>();
+        Optional<Phase> earlier = Optional.empty();
+        for (Phase phase : survey.phases()) {
+            Optional<Phase> start = earlier;
+            List<ObjectKey> made = start.map(before -> phase.work().since(before.work()))
+                    .orElse(phase.work())
+                    .created();
+            List<ObjectKey> jobs = made.stream()
+                    .filter(id -> id.isJob() && !isScheduled(id, phase))
+                    .toList();
+            for (int i = 0; i < jobs.size() && made.stream().anyMatch(ObjectKey::isPod); i++) {
+                int position = i;
+                if (start.isEmpty() || ofEdits.add(jobs.get(i))) {
+                    trials.add(new Trial(jobs.get(i) + what + phase.describe(), stage -> {
+                        var run = new InterruptedJobs(stage, judge, phase, position);
+                        run.begin(start);
+                        interrupt.accept(run);
+                    }));
+                }
+            }
+            earlier = Optional.of(phase);
+        }
+        return trials;
+    }
+
+    private static boolean isScheduled(ObjectKey job, Phase phase) {
+        return phase.children().keySet().stream()
+                .anyMatch(id ->
+                        id.resource().equals("cronjobs.batch") && job.name().matches("\\Q" + id.name() + "\\E-\\d+"));
+    }
+
+    /** Makes the step, and waits until the Job runs. */
+    private void begin(Optional<Phase> start) {
+        start.ifPresentOrElse(stage::playUntil, () -> stage.sim.pass(Stage.STARTUP));
+        stage.leaveScenario();
+        stage.history.listen(this::record);
+        PodWebhook.install(
+                stage,
+                request -> Json.text(request, "operation").equals("CREATE") || !isHeld(Json.object(request, "object")));
+        try {
+            start.ifPresentOrElse(any -> stage.scenario.edit(usual.lastEdit()), stage::beginSetup);
+            stage.sim.eventually(stage.scenario.convergence(), "the Job has a pod", () -> !heldPods.isEmpty());
+        } catch (SimulationFailure e) {
+            if (!e.invariant().equals(Invariants.CONVERGES)) {
+                throw e;
+            }
+            throw new Trial.Impossible("the step waits for its Job, or the Job gets no pod");
+        }
+        stage.sim.pass(RUNNING);
+        if (findHeld()
+                .filter(job -> Json.objects(job, "status", "conditions").isEmpty())
+                .isEmpty()) {
+            throw new Trial.Impossible(id() + " ends although its pod is pending");
+        }
+        createdBefore = created.size();
+    }
+
+    private void record(History.Change change) {
+        JsonObject after = change.after();
+        if (change.before() != null || after == null) {
+            return;
+        }
+        if (change.id().isJob()
+                && change.byOperator()
+                && !stage.scenario.ignoresObject(
+                        change.id().resource(), change.id().name())) {
+            created.add(change);
+        } else if (change.id().isPod() && isHeld(after)) {
+            heldPods.add(change.id());
+        }
+    }
+
+    private boolean isHeld(JsonObject pod) {
+        return created.size() > position && History.owners(pod).anyMatch(Json.uid(read(created.get(position)))::equals);
+    }
+
+    private static JsonObject read(History.Change creation) {
+        return Objects.requireNonNull(creation.after());
+    }
+
+    private ObjectKey id() {
+        return created.get(position).id();
+    }
+
+    /** The interrupted Job, unless it is gone. */
+    private Optional<JsonObject> findHeld() {
+        return stage.history.find(Json.uid(read(created.get(position)))).flatMap(stage.history::get);
+    }
+
+    /** Whether a later Job has the same name, or is a further one that has the same owner and the same containers. */
+    private boolean hasRunAgain() {
+        History.Change first = created.get(position);
+        return created.stream()
+                .skip(createdBefore)
+                .anyMatch(later -> later.id().equals(id())
+                        || (!usual.work().created().contains(later.id())
+                                && listOwners(later).equals(listOwners(first))
+                                && listContainers(later).equals(listContainers(first))));
+    }
+
+    private static List<String> listOwners(History.Change creation) {
+        return History.owners(read(creation)).toList();
+    }
+
+    private static List<String> listContainers(History.Change creation) {
+        return Json.objects(read(creation), "spec", "template", "spec", "containers").stream()
+                .map(container -> Json.text(container, "name"))
+                .toList();
+    }
+
+    private void delete() {
+        stage.beginDeletion(List.of(id()), "Background");
+        awaitRecovery(id() + " was deleted while it ran");
+    }
+
+    private void fail() {
+        Messages running = Messages.of(stage);
+        JsonObject job = findHeld().orElseThrow();
+        long attempts = Json.number(BACKOFF_LIMIT, job, "spec", "backoffLimit") + 1;
+        String condition = CONDITION.formatted(stage.sim.scheduler().now().truncatedTo(ChronoUnit.SECONDS));
+        stage.requireInjected(stage.api.patch(id(), "/status", Json.parse(FAILED.formatted(attempts, condition))));
+        List.copyOf(heldPods).forEach(pod -> stage.api.delete(pod, "Background"));
+        stage.awaitRest(Stage.SETTLED);
+        judge.awaitNone(stage, () -> hasRunAgain() ? Stream.empty() : checkReport(job, running));
+        if (!hasRunAgain() && findHeld().isPresent()) {
+            stage.beginDeletion(List.of(id()), "Background");
+            awaitRecovery(id() + " has failed, and a user has deleted it after the cause had ended");
+        } else {
+            awaitRecovery(id() + " has failed for a cause that has ended");
+        }
+    }
+
+    private Stream<Violation> checkReport(JsonObject job, Messages running) {
+        String repair = "apply the Job as a Rollout, and take Ready from its readyCondition or from Rollout.allReady";
+        Optional<ObjectKey> ready = stage.history.controller(job).filter(owner -> claimsSuccess(owner, job));
+        if (ready.isPresent()) {
+            return Stream.of(
+                    new Violation(
+                            id(),
+                            ready.get() + " has Ready=True, although " + id() + " has failed",
+                            repair
+                                    + ". If the resource works without this Job, give the Job a condition of its own, or declare it with ControllerOptions.readyDespite"));
+        }
+        return Messages.of(stage).newlyName(id(), running)
+                ? Stream.empty()
+                : Stream.of(new Violation(
+                        id(),
+                        id()
+                                + " has failed, and no condition and no Warning Event says so with the Job's name, so a user waits for ever",
+                        repair));
+    }
+
+    /** A resource may stay ready if it has a condition of its own for the Job, or has declared the Job optional. */
+    private boolean claimsSuccess(ObjectKey owner, JsonObject job) {
+        String kind = Json.text(stage.history.get(owner).orElseThrow(), "kind");
+        return "True".equals(stage.history.conditions(owner).get("Ready"))
+                && Phase.of(stage)
+                        .findNewReports(usual)
+                        .allMatch(report -> report.type().equals("Reconciled"))
+                && !SimInternals.journal(stage.sim).errors().isReadyDespite(kind, job);
+    }
+
+    private void awaitRecovery(String cause) {
+        stage.awaitRest(Stage.SETTLED);
+        judge.awaitNone(stage, () -> checkRecovery(cause).stream());
+    }
+
+    private Optional<Violation> checkRecovery(String cause) {
+        Optional<String> problem =
+                stage.findUnmet().or(() -> Phase.of(stage).findChangedCondition(usual, stage.scenario));
+        if (hasRunAgain()) {
+            return problem.map(
+                    what -> new Violation(
+                            id(),
+                            cause + ". It has run again, but the resource does not recover: " + what,
+                            "take the result from the present Job, and not from what the status or a remembered value says about the former one"));
+        }
+        return Optional.of(
+                new Violation(
+                        id(),
+                        cause + ", and the operator does not create it again, so "
+                                + (problem.isPresent()
+                                        ? "the resource waits for ever"
+                                        : "work that was never done counts as done"),
+                        "apply Rollout.of(seen, job) in every plan, which runs the Job until it has succeeded. Do not decide by a record that it has begun or has failed."
+                                + " If your operator retries only after a longer pause, allow for that with ChaosScenario.convergesWithin"));
+    }
+}

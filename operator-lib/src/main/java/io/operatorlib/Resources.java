@@ -1,5 +1,6 @@
 package io.operatorlib;
 
+import com.google.common.collect.Maps;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.custom.Quantity;
@@ -64,7 +65,8 @@ import org.jspecify.annotations.Nullable;
  * builds the parts of a pod, and {@link #contentHash(List)} helps to restart pods when their configuration changes.
  *
  * <p>Services, StatefulSets and CronJobs need shorter names than your resources may have. If a name is not valid for its kind, the builder replaces its end by a
- * hash. So take the name from the result where another object refers to it.
+ * hash. It does the same with a value of a selector that has more than 63 characters. So take the name or the selector from the result where another object
+ * refers to it.
  *
  * <p>For any other kind, such as a NetworkPolicy, build client-java's model yourself, with {@link Observed#childMeta} as its metadata.
  */
@@ -150,7 +152,7 @@ public final class Resources {
                     + " has an empty selector, so it would lead to no pod: pass the labels of its pods."
                     + " If you write its EndpointSlices yourself, build a V1Service");
         }
-        var spec = new V1ServiceSpec().selector(selector);
+        var spec = new V1ServiceSpec().selector(shortenValues(selector));
         new TreeMap<>(ports)
                 .forEach((name, number) -> spec.addPortsItem(new V1ServicePort()
                         .name(name)
@@ -160,6 +162,11 @@ public final class Resources {
         return new V1Service()
                 .metadata(rename(meta, name -> ChildNames.toDnsLabel(name, ChildNames.LONGEST_LABEL)))
                 .spec(spec);
+    }
+
+    private static Map<String, String> shortenValues(Map<String, String> labels) {
+        return new TreeMap<>(
+                Maps.transformValues(labels, value -> ChildNames.shorten(value, ChildNames.LONGEST_LABEL)));
     }
 
     /** The caller may use the same metadata for an object of another kind, so it stays as it is. */
@@ -209,7 +216,7 @@ public final class Resources {
                 .metadata(meta)
                 .spec(new V1DeploymentSpec()
                         .replicas(replicas)
-                        .selector(new V1LabelSelector().matchLabels(new TreeMap<>(selector)))
+                        .selector(new V1LabelSelector().matchLabels(shortenValues(selector)))
                         .template(selected(template, selector)));
     }
 
@@ -228,7 +235,7 @@ public final class Resources {
                                 : nameStatefulSet(name)))
                 .spec(new V1StatefulSetSpec()
                         .replicas(replicas)
-                        .selector(new V1LabelSelector().matchLabels(new TreeMap<>(selector)))
+                        .selector(new V1LabelSelector().matchLabels(shortenValues(selector)))
                         .template(selected(template, selector)));
     }
 
@@ -293,7 +300,7 @@ public final class Resources {
         return new V1PodDisruptionBudget()
                 .metadata(meta)
                 .spec(new V1PodDisruptionBudgetSpec()
-                        .selector(new V1LabelSelector().matchLabels(new TreeMap<>(selector)))
+                        .selector(new V1LabelSelector().matchLabels(shortenValues(selector)))
                         .maxUnavailable(new IntOrString(maxUnavailable)));
     }
 
@@ -301,7 +308,7 @@ public final class Resources {
         var copy = Codec.SHARED.copyModel(V1PodTemplateSpec.class, template);
         var meta = Objects.requireNonNullElseGet(copy.getMetadata(), V1ObjectMeta::new);
         var labels = new TreeMap<String, String>(Objects.requireNonNullElse(meta.getLabels(), Map.of()));
-        labels.putAll(selector);
+        labels.putAll(shortenValues(selector));
         return copy.metadata(meta.labels(labels));
     }
 

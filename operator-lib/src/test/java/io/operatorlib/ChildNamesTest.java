@@ -8,6 +8,7 @@ import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -48,6 +49,30 @@ class ChildNamesTest {
             sets.add(set.getMetadata().getName());
         }
         assertThat(sets).hasSameSizeAs(resources);
+    }
+
+    @Test
+    void aServiceAndABudgetSelectThePodsOfTheirWorkloadWithALabelOfAnyLength() {
+        var meta = new V1ObjectMeta().name("shop");
+        Set<Map<String, String>> selectors = new HashSet<>();
+        for (int length = 1; length <= 253; length++) {
+            var wanted = Map.of("app", "a".repeat(length));
+            var selector = Resources.service(meta, wanted, Map.of()).getSpec().getSelector();
+            var deployment = Resources.deployment(meta, wanted, 1, PODS).getSpec();
+            var set = Resources.statefulSet(meta, wanted, 1, PODS).getSpec();
+            var budget = Resources.disruptionBudget(meta, wanted, 1).getSpec();
+
+            check("a".repeat(length), new V1ObjectMeta().name(selector.get("app")), LABEL, 63);
+            assertThat(List.of(
+                            deployment.getSelector().getMatchLabels(),
+                            deployment.getTemplate().getMetadata().getLabels(),
+                            set.getSelector().getMatchLabels(),
+                            set.getTemplate().getMetadata().getLabels(),
+                            budget.getSelector().getMatchLabels()))
+                    .containsOnly(selector);
+            selectors.add(selector);
+        }
+        assertThat(selectors).hasSize(253);
     }
 
     private static void check(String wanted, V1ObjectMeta meta, String form, int longest) {

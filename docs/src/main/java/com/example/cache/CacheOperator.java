@@ -3,10 +3,7 @@ package com.example.cache;
 import com.example.cache.CacheSpec.Storage;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
-import io.kubernetes.client.openapi.models.V1DeploymentSpec;
 import io.kubernetes.client.openapi.models.V1HostPathVolumeSource;
-import io.kubernetes.client.openapi.models.V1LabelSelector;
-import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
@@ -18,6 +15,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
+import io.operatorlib.Resources;
 import io.operatorlib.crd.Crd;
 import java.util.Map;
 
@@ -53,14 +51,8 @@ public final class CacheOperator {
                 .resources(new V1ResourceRequirements().putLimitsItem("memory", spec.memory()));
         var pod = new V1PodSpec().addContainersItem(server);
         spec.storage().map(CacheOperator::volume).ifPresent(pod::addVolumesItem);
-        return new V1Deployment()
-                .metadata(seen.childMeta("memcached"))
-                .spec(new V1DeploymentSpec()
-                        .replicas(spec.servers())
-                        .selector(new V1LabelSelector().matchLabels(labels))
-                        .template(new V1PodTemplateSpec()
-                                .metadata(new V1ObjectMeta().labels(labels))
-                                .spec(pod)));
+        return Resources.deployment(
+                seen.childMeta("memcached"), labels, spec.servers(), new V1PodTemplateSpec().spec(pod));
     }
 
     private static V1Volume volume(Storage storage) {

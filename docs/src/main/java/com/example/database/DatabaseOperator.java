@@ -156,6 +156,6 @@ final class DatabaseOperator {
     }
 
     private static String loginName(Observed<?, ?> seen) {
-        return seen.meta().name() + "-login";
+        return Objects.requireNonNull(seen.childMeta("login").getName());
     }
 }

@@ -50,6 +50,12 @@ final class WikiOperator {
     static final Kind<WikiSpec, WikiStatus> WIKI =
             Kind.of("example.com", "v1", "Wiki", WikiSpec.class, WikiStatus.class);
 
+    /** The name of the database's claim is built by hand, so the name of its StatefulSet must need no shortening. */
+    private static final Crd CRD = Crd.hub(WIKI)
+            .revision(2)
+            .acceptNarrowing(2)
+            .rule("size(self.metadata.name) <= 49", "a name has at most 49 characters");
+
     private static final Pattern RELEASE = Pattern.compile("(.+):v?(\\d{1,4}(\\.\\d{1,4}){0,3})");
 
     private WikiOperator() {}
@@ -66,10 +72,7 @@ final class WikiOperator {
                 .reconcile("wiki", seen -> firstImage(seen).and(reconcile(seen)));
         var options = ControllerOptions.of(WIKI).plansMay(V1PersistentVolumeClaim.class, "patch");
         // endregion
-        return Operator.named("wiki-operator")
-                .crd(Crd.hub(WIKI))
-                .controller(controller)
-                .options(options);
+        return Operator.named("wiki-operator").crd(CRD).controller(controller).options(options);
     }
 
     // region wiki-reconcile

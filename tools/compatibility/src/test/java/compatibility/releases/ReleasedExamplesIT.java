@@ -35,6 +35,14 @@ class ReleasedExamplesIT {
 
     private static final String QUICK = "!(slow | large-only) | short-case";
 
+    /** Their operators do not work with each name that their CRDs accept. The changelog's step for that is taken by hand. */
+    private static final List<String> WITH_TOO_LONG_NAMES = List.of(
+            "blog/BlogChaosTest",
+            "cache/CacheChaosTest",
+            "database/DatabaseChaosTest",
+            "portal/PortalChaosTest",
+            "wiki/WikiChaosTest");
+
     private final Path release = Releases.last().checkout();
 
     @TempDir
@@ -133,6 +141,11 @@ class ReleasedExamplesIT {
         for (String entry : readList("moved-types.txt")) {
             String[] names = entry.split(" ", 2);
             project.copy(tests, "src/test/java", text -> text.replace(names[0] + ";", names[1] + ";"));
+        }
+        for (String test : WITH_TOO_LONG_NAMES) {
+            Path file = tests.resolve("com/example/" + test + ".java");
+            Files.writeString(
+                    file, Files.readString(file).replace(".given(", ".exempt(\"longNames\", \"*\", \"known\").given("));
         }
         project.upgrade(readUpgradeCommands());
         return project;

@@ -30,6 +30,7 @@ enum CheckName {
     SLOW_ROLLOUTS,
     SCALE_DOWNS,
     UNREADY_PODS,
+    LONG_NAMES,
     LONG_OUTAGES,
 
     CONVERSIONS,

@@ -4,39 +4,40 @@ import com.google.common.base.Suppliers;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
-import io.operatorlib.testing.internal.injection.InjectionRuns;
 import io.operatorlib.testing.internal.ReplayCommand;
 import io.operatorlib.testing.internal.cores.RunningCheck;
-import io.operatorlib.testing.internal.trials.external.ExternalDrift;
-import io.operatorlib.testing.internal.trials.external.ExternalNames;
-import io.operatorlib.testing.internal.trials.external.Outages;
-import io.operatorlib.testing.internal.trials.deletion.PartialCleanup;
-import io.operatorlib.testing.internal.trials.children.References;
-import io.operatorlib.testing.internal.trials.edits.SpecEdits;
-import io.operatorlib.testing.internal.trials.children.Wiring;
-import io.operatorlib.testing.internal.trials.deletion.Deletions;
-import io.operatorlib.testing.internal.trials.external.BusyObjects;
+import io.operatorlib.testing.internal.injection.InjectionRuns;
+import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.Edits;
-import io.operatorlib.testing.internal.trials.workloads.Endpoints;
-import io.operatorlib.testing.internal.trials.edits.IgnoredFields;
-import io.operatorlib.testing.internal.trials.edits.ImmutableFields;
-import io.operatorlib.testing.internal.trials.workloads.InterruptedJobs;
 import io.operatorlib.testing.internal.trials.Judge;
+import io.operatorlib.testing.internal.trials.Survey;
+import io.operatorlib.testing.internal.trials.Trial;
 import io.operatorlib.testing.internal.trials.children.Links;
-import io.operatorlib.testing.internal.trials.external.LongOutages;
+import io.operatorlib.testing.internal.trials.children.LongestNames;
 import io.operatorlib.testing.internal.trials.children.LostStatus;
 import io.operatorlib.testing.internal.trials.children.MissingReferences;
-import io.operatorlib.testing.internal.trials.workloads.MountedFiles;
+import io.operatorlib.testing.internal.trials.children.References;
 import io.operatorlib.testing.internal.trials.children.RegeneratedSecrets;
+import io.operatorlib.testing.internal.trials.children.Wiring;
+import io.operatorlib.testing.internal.trials.deletion.Deletions;
+import io.operatorlib.testing.internal.trials.deletion.PartialCleanup;
+import io.operatorlib.testing.internal.trials.edits.IgnoredFields;
+import io.operatorlib.testing.internal.trials.edits.ImmutableFields;
 import io.operatorlib.testing.internal.trials.edits.RepeatedEdits;
+import io.operatorlib.testing.internal.trials.edits.SpecEdits;
+import io.operatorlib.testing.internal.trials.external.BusyObjects;
+import io.operatorlib.testing.internal.trials.external.ExternalDrift;
+import io.operatorlib.testing.internal.trials.external.ExternalNames;
+import io.operatorlib.testing.internal.trials.external.LongOutages;
+import io.operatorlib.testing.internal.trials.external.Outages;
+import io.operatorlib.testing.internal.trials.workloads.ChangedVariables;
+import io.operatorlib.testing.internal.trials.workloads.Endpoints;
+import io.operatorlib.testing.internal.trials.workloads.InterruptedJobs;
+import io.operatorlib.testing.internal.trials.workloads.MountedFiles;
 import io.operatorlib.testing.internal.trials.workloads.ScaleDowns;
 import io.operatorlib.testing.internal.trials.workloads.SlowRollouts;
 import io.operatorlib.testing.internal.trials.workloads.StartOrder;
 import io.operatorlib.testing.internal.trials.workloads.UnreadyPods;
-import io.operatorlib.testing.internal.trials.Dependencies;
-import io.operatorlib.testing.internal.trials.Survey;
-import io.operatorlib.testing.internal.trials.Trial;
-import io.operatorlib.testing.internal.trials.workloads.ChangedVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -172,6 +173,11 @@ final class CheckSuite<W> {
                         name,
                         judge -> UnreadyPods.trials(survey, judge),
                         "it needs an edit, and a StatefulSet with several running pods");
+            case LONG_NAMES ->
+                prepareRule(
+                        name,
+                        judge -> LongestNames.trials(survey, judge),
+                        "the operator reconciles no custom resource of the setup");
             case LONG_OUTAGES ->
                 prepareRule(
                         name,

@@ -49,7 +49,7 @@ public final class ClusterDiagnosis {
                     .ifPresent(claim -> text.append("advice: nothing binds or releases the PersistentVolumeClaim "
                             + Json.key(claim) + ". Call SimulatedStorage.addTo(cluster) in the scenario's setup\n"));
         }
-        return text.toString();
+        return LongNames.shortenIn(text.toString());
     }
 
     /** Simulated pods do not wait for their claims, so an unbound claim alone explains nothing. */

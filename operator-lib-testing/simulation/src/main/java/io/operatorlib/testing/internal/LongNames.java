@@ -16,7 +16,7 @@ public final class LongNames {
         return name.length() > SHOWN ? name.substring(0, SHOWN / 2) + "… (" + name.length() + " characters)" : name;
     }
 
-    static String shortenIn(String text) {
+    public static String shortenIn(String text) {
         return WORD.matcher(text).replaceAll(word -> shorten(word.group()));
     }
 }

@@ -144,7 +144,9 @@ enum Statement {
                     ExternalSystem.withUniqueKeys(APP, "example.com/queues", meta -> "east/" + meta.key())
                             .kind(QUEUE, queues));
         }
-        return Operator.named("apps").crd(Crd.hub(APP)).controller(controller.reconcile(this::reconcile));
+        return Operator.named("apps")
+                .crd(Crd.hub(APP).rule("size(self.metadata.name) <= 49", "children are named after it"))
+                .controller(controller.reconcile(this::reconcile));
     }
 
     private Plan<Status> reconcile(Observed<Spec, Status> seen) {

@@ -109,10 +109,8 @@ final class DaemonSets {
         V1ObjectMeta meta = template.getMetadata() == null ? new V1ObjectMeta() : template.getMetadata();
         var labels = new LinkedHashMap<>(Optional.ofNullable(meta.getLabels()).orElse(Map.of()));
         labels.put(Revisions.LABEL, hash);
-        String name = seen.meta().name() + "-" + ReplicaSets.suffix(seen.nonce() + node.hashCode());
         return new V1Pod()
-                .metadata(seen.ownedMeta(name)
-                        .generateName(seen.meta().name() + "-")
+                .metadata(ReplicaSets.namePod(seen, seen.nonce() + node.hashCode())
                         .labels(labels)
                         .annotations(meta.getAnnotations()))
                 .spec(codec.decode(

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.controllers;
 
+import com.google.common.base.Ascii;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
@@ -10,6 +11,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
+import io.operatorlib.internal.formats.ChildNames;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -87,14 +89,17 @@ final class ReplicaSets {
         V1PodTemplateSpec template = seen.spec().getTemplate();
         V1ObjectMeta meta = template.getMetadata() == null ? new V1ObjectMeta() : template.getMetadata();
         return new V1Pod()
-                .metadata(new V1ObjectMeta()
-                        .namespace(seen.meta().namespace())
-                        .generateName(seen.meta().name() + "-")
-                        .name(seen.meta().name() + "-" + suffix(seen.nonce() + index))
+                .metadata(namePod(seen, seen.nonce() + index)
                         .labels(meta.getLabels())
-                        .annotations(meta.getAnnotations())
-                        .addOwnerReferencesItem(seen.ownerReference()))
+                        .annotations(meta.getAnnotations()))
                 .spec(template.getSpec());
+    }
+
+    /** The metadata of a new pod. As in Kubernetes, its name has at most 63 characters, however long its owner's is. */
+    static V1ObjectMeta namePod(Observed<?, ?> owner, long number) {
+        String prefix = Ascii.truncate(owner.meta().name() + "-", ChildNames.LONGEST, "");
+        return owner.ownedMeta(Ascii.truncate(prefix, ChildNames.LONGEST_LABEL - SUFFIX, "") + suffix(number))
+                .generateName(prefix);
     }
 
     /** A word from a number: numbers that are next to each other have unlike words. */

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.controllers;
 
+import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -20,6 +21,9 @@ import java.util.Optional;
 
 /** The templates that a StatefulSet has had, each in a ControllerRevision, so that a partition can keep the one before. */
 final class Revisions {
+    /** Kubernetes cuts the owner's name here, which leaves room for the hash. */
+    private static final int LONGEST_PREFIX = 223;
+
     /** The label that names a pod's revision. */
     static final String LABEL = "controller-revision-hash";
 
@@ -50,7 +54,7 @@ final class Revisions {
                 .hashString(template.toString(), StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, 10);
-        String updated = seen.meta().name() + "-" + hash;
+        String updated = Ascii.truncate(seen.meta().name(), LONGEST_PREFIX, "") + "-" + hash;
         List<V1ControllerRevision> there = seen.owned(V1ControllerRevision.class);
         List<V1ControllerRevision> missing =
                 find(there, updated).isPresent() ? List.of() : List.of(revision(seen, updated, hash, template, there));

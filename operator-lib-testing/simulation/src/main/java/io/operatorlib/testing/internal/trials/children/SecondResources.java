@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.trials.children;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.formats.ChildNames;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.trials.History;
 import io.operatorlib.testing.internal.trials.ObjectKey;
@@ -28,12 +29,6 @@ import org.jspecify.annotations.Nullable;
  * work: a condition may say why it does not.
  */
 public final class SecondResources {
-
-    /** The greatest length of any name in Kubernetes. */
-    private static final int LONGEST = 253;
-
-    /** The greatest length of a label's value, and of the names of Services and of some other kinds. */
-    private static final int LONGEST_LABEL = 63;
 
     private final Stage stage;
     private final ObjectKey first;
@@ -86,22 +81,14 @@ public final class SecondResources {
     public static List<Trial> longest(Survey survey) {
         var trials = new ArrayList<Trial>();
         for (ObjectKey first : survey.resources()) {
-            for (int limit : List.of(LONGEST, LONGEST_LABEL)) {
+            for (int limit : List.of(ChildNames.LONGEST, ChildNames.LONGEST_LABEL)) {
                 trials.add(new Trial(
                         "a copy of " + first + " has the longest allowed name of at most " + limit + " characters",
                         stage -> new SecondResources(stage, first)
-                                .play(manifest -> longest(stage, first, manifest, limit))));
+                                .play(manifest -> LongestNames.findLongest(stage, first, manifest, limit))));
             }
         }
         return trials;
-    }
-
-    private static ObjectKey longest(Stage stage, ObjectKey first, JsonObject manifest, int limit) {
-        String name = (first.name() + "-" + "long".repeat(LONGEST)).substring(0, limit);
-        while (name.length() > 1 && !stage.api.accepts(first.named(name), manifest)) {
-            name = name.substring(0, name.length() - 1);
-        }
-        return first.named(name);
     }
 
     private void play(Function<JsonObject, ObjectKey> naming) {

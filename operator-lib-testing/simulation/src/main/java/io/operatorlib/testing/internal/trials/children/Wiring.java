@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal.trials.children;
 
-import io.operatorlib.testing.internal.trials.PodTemplates;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -8,11 +7,11 @@ import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.PodTemplates;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -44,7 +43,7 @@ public final class Wiring {
                         })));
     }
 
-    private static Optional<String> findProblem(Stage stage) {
+    static Optional<String> findProblem(Stage stage) {
         var wiring = new Wiring(stage);
         return wiring.phase.children().entrySet().stream()
                 .flatMap(child -> child.getKey().resource().equals("services")

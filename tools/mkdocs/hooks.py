@@ -27,6 +27,9 @@ CONTRIBUTING_BOOST = 0.2
 # In a table, a name with more characters may break after its dots, so that it leaves room for the other columns.
 LONG_NAME = 30
 
+# The `nav` of MkDocs: pages, and titles with a page or with further entries.
+type Navigation = list[str | dict[str, str | Navigation]]
+
 # A warning of this logger fails a strict build.
 log = logging.getLogger("mkdocs.hooks")
 
@@ -58,18 +61,29 @@ def on_page_markdown(markdown, page, config, files):
     return re.sub(r"(?m)^( *```\w+) .*$", r"\1", markdown)
 
 
-def navigation():
-    """Returns a section for each heading of the index, with the pages that are first linked below it."""
-    sections = [{"Overview": INDEX}]
-    listed = set()
-    for section in (DOCS / INDEX).read_text(encoding="utf-8").split("\n## ")[1:]:
-        title, _, text = section.partition("\n")
-        pages = re.findall(r"\]\((\w[\w./-]*\.md)\)", text)
-        sections.append({title: [page for page in dict.fromkeys(pages) if page not in listed]})
-        listed.update(pages)
+def navigation() -> Navigation:
+    """Returns a tab for each part of the index, which has the pages of the part's own path, and then its sections."""
+    tabs: Navigation = [{"Overview": INDEX}]
+    listed: set[str] = set()
+    for part in (DOCS / INDEX).read_text(encoding="utf-8").split("\n## ")[1:]:
+        path, *sections = part.split("\n### ")
+        title, entries = read_section(path, listed)
+        for section in sections:
+            heading, pages = read_section(section, listed)
+            entries.append({heading: pages})
+        tabs.append({title: entries})
     if JAVADOC:
-        sections.append({"Javadoc": "javadoc/index.html"})
-    return sections
+        tabs.append({"Javadoc": "javadoc/index.html"})
+    return tabs
+
+
+def read_section(section: str, listed: set[str]) -> tuple[str, Navigation]:
+    """Returns the heading of a section, and the pages that it is the first to link. Adds these pages to `listed`."""
+    heading, _, text = section.partition("\n")
+    linked = dict.fromkeys(re.findall(r"\]\((\w[\w./-]*\.md)\)", text))
+    pages: Navigation = [page for page in linked if page not in listed]
+    listed.update(linked)
+    return heading, pages
 
 
 def github_anchor(used, heading, separator):

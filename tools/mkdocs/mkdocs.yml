@@ -30,6 +30,7 @@ theme:
   features:
     - content.code.copy
     - navigation.footer
+    - navigation.tabs
     - search.highlight
 extra_css:
   - manual.css

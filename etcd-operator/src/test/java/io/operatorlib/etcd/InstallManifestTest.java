@@ -29,7 +29,7 @@ import testsupport.Checkout;
 final class InstallManifestTest {
     private static final Path INSTALL = Path.of("deploy/install.yaml");
     private static final Path OPERATOR = Path.of("deploy/base/operator.yaml");
-    private static final Path PAGE = Checkout.file("docs/etcd-operator/install.md");
+    private static final Path PAGE = Checkout.file("docs/project/compatibility-and-versioning.md");
     private static final Path CHART = Path.of("deploy/chart");
     private static final String UPDATE = "mvn test -Dtest=InstallManifestTest -Dmanifest.write=true";
 
@@ -172,7 +172,7 @@ final class InstallManifestTest {
     void theChartAndThePageNameTheSameOldestKubernetes() throws IOException {
         Map<String, String> chart = new Yaml().load(Files.readString(Path.of("deploy/chart/Chart.yaml")));
         assertThat(chart.get("kubeVersion")).isEqualTo(">=1.30.0-0");
-        assertThat(Files.readString(PAGE)).contains("Kubernetes 1.30 or later");
+        assertThat(Files.readString(PAGE)).contains("| Kubernetes | 1.30 and later");
     }
 
     @Test

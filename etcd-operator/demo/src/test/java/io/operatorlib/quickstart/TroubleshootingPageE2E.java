@@ -21,18 +21,18 @@ import testsupport.Programs;
 import testsupport.Slow;
 
 /**
- * Runs the commands of the troubleshooting page and compares their output with the page, while a client writes without
- * interruption. {@code -Ddocs.write=true} updates the page.
+ * Runs the session from which the troubleshooting page quotes, and compares the output of each command, while a client writes
+ * without interruption. {@code -Ddocs.write=true} updates the session, and {@link TroubleshootingPageTest} compares the page with it.
  */
 @ExtendWith(SharedCluster.Resolver.class)
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
 @Slow
 class TroubleshootingPageE2E {
-    private static final Path PAGE = BuildOutput.file("docs/etcd-operator/troubleshooting.md");
+    private static final Path SESSION = TroubleshootingPageTest.SESSION;
     private static final boolean WRITING = Boolean.getBoolean("docs.write");
 
-    /** The etcd version on the page. */
+    /** The etcd version in the session. */
     private static final String VERSION = "3.5.30";
 
     /** Elections take two seconds at worst; on a machine that is busy with other tests, a few times as long. */
@@ -48,20 +48,20 @@ class TroubleshootingPageE2E {
     }
 
     @Test
-    void thePageShowsTheActualOutput(@TempDir Path folder) throws Exception {
+    void theSessionShowsTheActualOutput(@TempDir Path folder) throws Exception {
         Path program = Programs.kubectl();
         var kubectl = new Kubectl(program, shared.kubeconfig(), folder);
-        var page = new ConsolePage(Files.readString(PAGE));
+        var page = new ConsolePage(Files.readString(SESSION));
         var outputs = new ArrayList<String>();
         for (var step : page.steps()) {
             writes(step.command());
             outputs.add(output(kubectl, step));
         }
         if (WRITING) {
-            Files.writeString(PAGE, page.with(outputs));
+            Files.writeString(SESSION, page.with(outputs));
         } else {
             assertThat(page.steps()).hasSizeGreaterThan(40);
-            assertThat(page.with(outputs)).isEqualTo(Files.readString(PAGE));
+            assertThat(page.with(outputs)).isEqualTo(Files.readString(SESSION));
         }
     }
 

@@ -33,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantees.</b> Until the new member serves, the old ones are not touched, and deleting the EtcdRestore ends the restore.
  * Old volumes are deleted only after all members of the restored cluster serve. One decision of a user causes at most one restore,
  * at that time: a request that is refused, or has not succeeded in time, is never tried again.
+ *
+ * <p><b>Changes meanwhile.</b> If the EtcdCluster is edited before the new member is ready, the restore starts over with the new
+ * settings, or with those of the old members if the new ones are invalid. A second EtcdRestore needs the ID that the first one gives
+ * the cluster, and starts when the first has added all members. It starts sooner if the first is deleted, makes no progress or has
+ * lost its data, and before it would expire itself.
  */
 public final class RestoreSteps {
 

@@ -15,7 +15,6 @@ import testsupport.Slow;
 
 /** The creation, a resize, an upgrade and the deletion of a cluster, under all checks of the test kit. */
 class PostgresChecksTest {
-    // region scenario
     static ChaosScenario<SimulatedPostgres> scenario() {
         return ChaosScenario.ofFixture("postgres", SimulatedPostgres::in, SimulatedPostgres::kubernetes)
                 .given("""
@@ -38,7 +37,6 @@ class PostgresChecksTest {
                 // the agents' effects are crash points too, and a crashed agent's container restarts
                 .ignoreField("pods", "status.containerStatuses");
     }
-    // endregion
 
     /** The check crashPoints alone makes over 500 runs, which take a quarter of an hour of CPU time. */
     @Slow

@@ -31,6 +31,9 @@ import java.util.TreeMap;
  *
  * <p><b>Guarantees.</b> The alarm is never cleared while a member that answers is full. One member is defragmented even if its
  * size in use is too large: etcd updates that figure only with later writes, and it counts pages that are half empty.
+ *
+ * <p><b>Other changes.</b> A joining member has no vote, so the defragmentation waits for it only until its pod is two minutes old. An
+ * upgrade that waits for its snapshot causes no delay.
  */
 final class NoSpaceSteps {
     /** Leases that end keep raising the revision, and each compaction is followed by a defragmentation. */

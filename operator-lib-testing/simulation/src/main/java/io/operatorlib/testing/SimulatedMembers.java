@@ -1,5 +1,6 @@
 package io.operatorlib.testing;
 
+import io.operatorlib.internal.declarations.InstanceLabel;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -219,8 +220,7 @@ public final class SimulatedMembers<D, M> {
                 .orElse(Optional.of(uid));
         if (set.isEmpty()
                 || volume.isEmpty()
-                || !Pods.isReady(pod)
-                || pod.getMetadata().getDeletionTimestamp() != null) {
+                || !InstanceLabel.serves(pod)) {
             return Optional.empty();
         }
         int ordinal =
@@ -228,27 +228,19 @@ public final class SimulatedMembers<D, M> {
         return Optional.of(new Member<>(
                 pod,
                 disks.computeIfAbsent(volume.get(), any -> new Disk<>(set.get(), ordinal, newDisk.get())),
-                memories.computeIfAbsent(uid + " " + countRestarts(pod), any -> newMemory.get())));
+                memories.computeIfAbsent(uid + " " + InstanceLabel.countRestarts(pod), any -> newMemory.get())));
     }
 
     /** By the pod's label, because it has no owner while its StatefulSet is replaced. */
     private static Optional<ResourceKey> findSet(V1Pod pod) {
         return Optional.ofNullable(pod.getMetadata().getLabels())
-                .map(labels -> labels.get("statefulset.kubernetes.io/pod-name"))
+                .map(labels -> labels.get(InstanceLabel.POD_NAME))
                 .map(name -> new ResourceKey(keyOf(pod).namespace(), name.substring(0, name.lastIndexOf('-'))));
     }
 
     private static Optional<ResourceKey> findClaim(V1Pod pod) {
-        return Optional.ofNullable(pod.getSpec()).map(V1PodSpec::getVolumes).orElse(List.of()).stream()
-                .flatMap(volume -> Optional.ofNullable(volume.getPersistentVolumeClaim()).stream())
-                .map(claim -> new ResourceKey(keyOf(pod).namespace(), claim.getClaimName()))
+        return InstanceLabel.listClaims(pod).stream().map(claim -> new ResourceKey(keyOf(pod).namespace(), claim))
                 .findFirst();
-    }
-
-    private static int countRestarts(V1Pod pod) {
-        return Optional.ofNullable(pod.getStatus()).map(V1PodStatus::getContainerStatuses).orElse(List.of()).stream()
-                .mapToInt(V1ContainerStatus::getRestartCount)
-                .sum();
     }
 
     private static ResourceKey keyOf(KubernetesObject object) {

@@ -55,7 +55,7 @@ public record DeclaredMembers(InstanceLabel label, Class<?> state, FormerClaims 
             // the pods of a Job may have the label too
             var members = seen.watched(V1Pod.class).stream()
                     .filter(pod -> Objects.requireNonNull(pod.getMetadata().getLabels())
-                            .containsKey("statefulset.kubernetes.io/pod-name"));
+                            .containsKey(InstanceLabel.POD_NAME));
             return List.of(findAwaited(seen), InstanceLabel.fingerprintPods(members));
         }
     }

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 
 /** A label whose value names the resource to which a pod or a claim belongs. Unlike an owner reference, it is still there when that resource has gone. */
 public record InstanceLabel(String key) {
+    /** The label in which Kubernetes repeats the name of a StatefulSet's pod. */
+    public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
     public InstanceLabel {
         Names.requireQualified("a label", key);
     }
@@ -91,7 +94,8 @@ public record InstanceLabel(String key) {
                 .toList();
     }
 
-    private static int countRestarts(V1Pod pod) {
+    /** The restarts of all containers of a pod. */
+    public static int countRestarts(V1Pod pod) {
         return Optional.ofNullable(pod.getStatus()).map(V1PodStatus::getContainerStatuses).orElse(List.of()).stream()
                 .mapToInt(V1ContainerStatus::getRestartCount)
                 .sum();

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.cluster.controllers;
 
+import io.operatorlib.internal.declarations.InstanceLabel;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
@@ -99,7 +100,7 @@ final class StatefulPods {
         String name = set + "-" + ordinal;
         V1ObjectMeta meta = template.getMetadata() == null ? new V1ObjectMeta() : template.getMetadata();
         var labels = new LinkedHashMap<>(Optional.ofNullable(meta.getLabels()).orElse(Map.of()));
-        labels.put("statefulset.kubernetes.io/pod-name", name);
+        labels.put(InstanceLabel.POD_NAME, name);
         labels.put("apps.kubernetes.io/pod-index", String.valueOf(ordinal));
         labels.put(Revisions.LABEL, revision);
         V1PodSpec spec = Objects.requireNonNull(template.getSpec());

@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.upgrade;
 
+import io.operatorlib.internal.declarations.InstanceLabel;
 import static io.operatorlib.testing.internal.upgrade.UpgradeComparison.kind;
 import static io.operatorlib.testing.internal.upgrade.UpgradeComparison.title;
 
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 final class Disconnections {
     /** Labels that Kubernetes gives to pods, so that no template has them. */
     private static final Set<String> ADDED_LABELS = Set.of(
-            "statefulset.kubernetes.io/pod-name",
+            InstanceLabel.POD_NAME,
             "apps.kubernetes.io/pod-index",
             "controller-revision-hash",
             "pod-template-hash");

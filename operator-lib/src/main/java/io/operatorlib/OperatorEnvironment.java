@@ -80,7 +80,11 @@ public final class OperatorEnvironment {
         return new OperatorEnvironment(kubeApi, scheduler, meterRegistry, tracing, name);
     }
 
-    /** The name of the Kubernetes cluster, if it has been set. */
+    /**
+     * The name of the Kubernetes cluster, if it has been set.
+     *
+     * @hidden
+     */
     public Optional<String> clusterName() {
         return Optional.of(clusterName).filter(name -> !name.isEmpty());
     }

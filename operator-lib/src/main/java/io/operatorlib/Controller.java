@@ -108,6 +108,11 @@ public final class Controller<S, T> {
      * Declares a kind of children, such as {@code V1Deployment}. Your reconciler finds the resource's children in
      * {@link Observed#owned(Class)}, and runs again when a child changes. To make an object a child, build it with
      * {@link Observed#childMeta}.
+     *
+     * <p>A change of only the child's status starts a reconcile if the last one has read that status: any field of an object from
+     * {@link Observed#owned(Class)}, the progress of a {@link Rollout} (for a StatefulSet, any field), or a projection. The beginning and the end
+     * of a rolling update always count. Nothing is filtered for a Job, for a controller with {@link #looksUp}, or while a plan fails, waits or
+     * writes.
      */
     public Controller<S, T> owns(Class<? extends KubernetesObject> type) {
         return owns(Selection.of(type));
@@ -134,6 +139,10 @@ public final class Controller<S, T> {
      * <pre>{@code
      * controller.referencesLocal(V1Secret.class, site -> Set.of(site.spec().tlsSecret()))
      * }</pre>
+     *
+     * <p>The operator usually watches only metadata, and requests each version of a named object. Many such requests would cost more than they
+     * save, so it watches whole objects once the resources name more than 20 objects and at least a tenth of their kind. It also does so for a
+     * projection of a kind other than Secrets and ConfigMaps.
      *
      * @param names a pure function
      * @throws IllegalArgumentException if the objects are in namespaces, and the resources are not
@@ -191,6 +200,18 @@ public final class Controller<S, T> {
      * Watches objects that name their resources, for example in a label. The mapper is a pure function that gets an
      * object, and returns the namespaces and names of its resources. Those resources find the object in
      * {@link Observed#watched(Class)}, and are reconciled when the object changes.
+     *
+     * <p>If the mapper throws or an object cannot be read, the library cannot know which resources need the object. If it stopped all of them, any
+     * stray ConfigMap could halt the operator. So it stops a resource only on one of these signs, which also hold for a predicate:
+     *
+     * <ul>
+     *   <li>The resource needed the last readable version of the object. This sign survives a restart.
+     *   <li>With a mapper, the object has the resource's name in its labels, annotations, owner references or spec. With a predicate, the resource
+     *       has the object's name in its spec or annotations.
+     *   <li>The object seems related, and the resource would otherwise see no object of that kind. An object seems related if its name contains
+     *       the resource's name, if the spec has one of its labels, or if your {@link Selection} picks it by label or name and it fits no other
+     *       resource.
+     * </ul>
      */
     public <C extends KubernetesObject> Controller<S, T> watches(Class<C> type, Function<C, Set<ResourceKey>> mapper) {
         return watches(Selection.of(type), mapper);
@@ -466,6 +487,16 @@ public final class Controller<S, T> {
      *
      * <p>This is a hard limit, so a few slow calls hold up all other resources. Without this call there are four workers too, but while they are
      * waiting, up to ten extra threads reconcile resources that have just changed.
+     *
+     * <p>A call counts as waiting after a quarter of a second. The extra threads follow these rules:
+     *
+     * <ul>
+     *   <li>They take no retry. Two of them also serve the {@link Plan#requeueAfter(Duration) timers} of resources that were healthy last time.
+     *   <li>When many resources change at once, one thread tries them in turn. If one of them is slow too, the others of its namespace are left to
+     *       the workers. Once the burst has proved slow in two namespaces, that holds for all namespaces.
+     *   <li>Resources that fall sick one by one, with more than a second between them, each get a thread. When they hold all ten, or six in one
+     *       namespace, the next edit waits until one of their calls has ended.
+     * </ul>
      */
     public Controller<S, T> workers(int number) {
         if (number < 1) {
@@ -495,6 +526,9 @@ public final class Controller<S, T> {
      *
      * <p>Do not call this if resources share a server: while that is slow, it would get a poll for each of them at once. A limit of
      * {@link #concurrentPolls} still holds.
+     *
+     * <p>Such polls and the extra threads of {@link #workers} together hold at most 64 MiB, by an estimate from the sizes of their resources,
+     * children and watched objects. That is enough for about 300 polls of small resources. Further calls wait for a place.
      */
     public Controller<S, T> serverPerResource() {
         return new Controller<>(declared.withServerPerResource(true));

@@ -90,6 +90,16 @@ public final class ControllerOptions {
      *
      * <p>It still makes two corrections. An unchanged condition keeps its stored {@code lastTransitionTime}, and {@code Ready=True}
      * becomes {@code Unknown} if a step fails, or the plan stops to wait.
+     *
+     * <p>If such an API lacks this option, one of three things happens:
+     *
+     * <ul>
+     *   <li>If the CRD refuses {@code Reconciled}, because it has an enum of types or requires a further field, the operator logs a warning and
+     *       treats the status as plain until it restarts.
+     *   <li>If the CRD lacks the conditions or some of their fields, the API server drops them. After each start, the operator then writes the
+     *       status of each resource once, without any effect.
+     *   <li>If a plan has two conditions of one type, only the last is stored, and the resource gets the Warning Event {@code ConditionRepeated}.
+     * </ul>
      */
     public ControllerOptions plainStatus() {
         return with(KindOptions.Flag.PLAIN_STATUS);
@@ -124,6 +134,9 @@ public final class ControllerOptions {
      * <p>Plan such a step {@linkplain Plan#independently independently}, because a failure ends the steps after it. A Job that has failed is
      * tested too, with the reason {@code JobFailed}.
      *
+     * <p>The predicate does not get the resource, so it cannot know the name of a child from {@link Observed#childMeta}. For such a child, test
+     * the end of {@link Outcome.Failed#step()}, which is a string such as "Apply ConfigMap hello-dashboard".
+     *
      * @param harmless a pure function. After several calls, a failure has to pass one of the tests
      */
     public ControllerOptions readyDespite(Predicate<Outcome.Failed> harmless) {
@@ -157,6 +170,19 @@ public final class ControllerOptions {
      * Lets {@link Plan#apply} adopt existing objects of a built-in kind that have no owner. By default such a step fails. An
      * adopted object is deleted with its resource, so a user who can choose the name of a child can overwrite and delete any
      * ownerless object of this kind where the children are.
+     *
+     * <p>Without this call, an apply treats an existing object that is not the resource's child as follows:
+     *
+     * <ul>
+     *   <li>If it has no owner, the apply adopts it only if your operator has applied it before, as with a restored child. If your desired object
+     *       has no owner either, the apply updates it. If another of your resources has applied it and still plans it, the apply succeeds only if
+     *       both want the same content.
+     *   <li>If it belongs to another resource of the same kind, or to a deleted resource of the same name, the apply fails.
+     *   <li>If it belongs to a resource of another kind that your operator reconciles, the apply updates it, unless you name a different
+     *       controlling owner.
+     *   <li>If anything else controls it, the apply updates it if you set no owner reference, and fails otherwise.
+     *   <li>If it is the resource itself, the apply updates it.
+     * </ul>
      */
     public ControllerOptions adoptOwnerless(Class<? extends KubernetesObject> type) {
         return with(new Adoption(Set.of(BuiltInKinds.of(type)), Set.of()));
@@ -174,6 +200,18 @@ public final class ControllerOptions {
      * <pre>{@code
      * ControllerOptions.of(SITE).adoptFieldsOf("sitereconciler", "fabric8-kubernetes-client")
      * }</pre>
+     *
+     * <p>The takeover costs one write of {@code metadata.managedFields} for each object, and survives a crash. In an ownerless object that the
+     * plan applies without an owner reference, only applied fields are removed, because the plan may describe only a part of the object. These
+     * stay although the plan lacks them:
+     *
+     * <ul>
+     *   <li>a field that a third manager also owns;
+     *   <li>the spec, labels and annotations of the resource itself, which a patch removes;
+     *   <li>the {@code replicas} of a workload, so that it is not scaled down;
+     *   <li>finalizers. Declare those of the resource with {@link Controller#cleanup}, or the operator logs a warning;
+     *   <li>an object that the plan does not apply. It is not pruned either.
+     * </ul>
      *
      * @param fieldManagers its names in {@code metadata.managedFields}
      * @throws IllegalArgumentException if there is no name, or a blank one

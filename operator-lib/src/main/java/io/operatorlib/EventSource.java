@@ -12,6 +12,8 @@ import java.util.function.Consumer;
  *     }
  * })
  * }</pre>
+ *
+ * <p>Pending events for the same resource are coalesced, and events for unknown resources are dropped.
  */
 @FunctionalInterface
 public interface EventSource {

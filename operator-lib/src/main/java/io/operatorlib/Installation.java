@@ -103,6 +103,11 @@ public final class Installation {
      * Without this call they list the webhooks, so the API server rejects their requests until a replica answers.
      *
      * <p>Call it if your manifest or chart contains a resource that a webhook must admit, or if a script creates one without waiting for the operator.
+     *
+     * <p>The operator then repairs its configurations within 10 seconds. Some platforms, such as AKS, add selectors of their own, so it resets
+     * only what it uses itself: in the {@code namespaceSelector}, {@code matchLabels} and its expressions on the namespace's name; in the
+     * {@code objectSelector} of a built-in kind, {@code matchLabels} and the expressions with {@code Exists}; and its own entry in
+     * {@code matchConditions}.
      */
     public Installation withOpenAdmission() {
         return new Installation(settings.withOpenAdmission(true));

@@ -43,6 +43,10 @@ import java.util.function.Function;
  *   <li>It does not call your reconciler while the poll is {@linkplain ExternalState.Unknown#pending pending}, as after an action.
  * </ul>
  *
+ * <p>A member that vanishes from your answer without a drain, while its pod is down, may only have been unreachable. That is why the library
+ * waits for its pod. A claim that a user makes by hand, for example from a snapshot, needs the members' {@linkplain #labels label}. Until it
+ * has the label, the rollout waits and names the claim.
+ *
  * @param <E> the polled state of the application
  */
 public final class Members<E> {

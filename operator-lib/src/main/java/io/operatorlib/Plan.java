@@ -140,6 +140,18 @@ public final class Plan<T> {
      * owner to an object that something else controls. To adopt another client's object that has no owner, see
      * {@link ControllerOptions#adoptOwnerless(Class)}.
      *
+     * <p>An apply also removes defaults that no longer fit, such as the {@code rollingUpdate} of a Deployment that you change to {@code Recreate},
+     * or the default entries of a custom resource's list once you set that list. A field that you patch after the first apply stays until you
+     * patch it to null, so a plan can apply an object and then label it. A finalizer stays unless an apply of yours has set it. In a custom
+     * resource, a set or keyed list that you have applied as {@code []} stays too, because Kubernetes records no manager for it.
+     *
+     * <p>{@code 1536Mi} and {@code 1610612736} are the same amount, but a StatefulSet replaces its pods if one becomes the other. The library
+     * writes {@code 1.5Gi} in the second form, and kubectl and fabric8 lead to the first. So for the requests, limits and volume sizes of built-in
+     * kinds, an apply keeps the spelling that the cluster has while the amount is the same.
+     *
+     * <p>If you apply a plain Job, and its success is missing from {@link Observed#owned(Class)} because the Job is gone, a plan that has looked
+     * for it there may lack objects. Pruning then deletes nothing, and fails with {@code PlanNotStable}.
+     *
      * @throws IllegalArgumentException if the object was read from the API rather than built: fields that its class
      *     does not know would be removed
      */
@@ -205,6 +217,10 @@ public final class Plan<T> {
      *
      * <p>A new password could lock an application out of its data. So if anything but a plan deletes the Secret, the
      * step fails with the reason {@code SecretLost}, unless the Secret is {@link GeneratedSecret#renewable}.
+     *
+     * <p>The step also fails with {@code SecretLost} before it draws values for a new Secret, if it finds older claims whose data may need other
+     * values. That check needs the permission to get claims, and cannot judge a claim that a user has supplied, which may well be empty. Where it
+     * cannot decide, the Secret gets its values, and the log says "new values may not match existing data".
      */
     public Plan<T> generate(GeneratedSecret secret) {
         return then(new Step.Generate(secret));
@@ -241,6 +257,13 @@ public final class Plan<T> {
      *
      * <p>Volume claims, volumes, namespaces and custom resources stay: they may hold data, so only
      * {@link #prune(Class)} and {@link #prune(ObjectKind)} delete them.
+     *
+     * <p>Keep a finished Job in the plan. If you leave it out as soon as it has succeeded, the next plan finds neither the Job nor its record, and
+     * has the Job again. The library refuses that step with {@code PlanNotStable}. It notices this only after a pruning, so the Job runs once more
+     * after each start of the operator.
+     *
+     * <p>After a restore from a backup, children may lack their owner references. The library first adopts such a child and shows it to your
+     * reconciler, so that your plan can keep it. Only then can the child be pruned.
      */
     public Plan<T> prune() {
         return then(new Step.Prune(null));
@@ -338,6 +361,10 @@ public final class Plan<T> {
     /**
      * Runs an action on an external system. The {@link ActionHandler} of its type carries it out; see {@link
      * Controller#handles}.
+     *
+     * <p>If the controller polls, the library skips an action that equals one that has just succeeded, until the effect has had time to show. It
+     * stops skipping as soon as the state has changed and two polls agree on the new value, a later plan without this action has run a different
+     * one, or the operator has restarted. If a finalizer cannot be removed, the actions of its cleanup are repeated with backoff.
      */
     public Plan<T> run(ExternalAction action) {
         return then(new Step.Perform(action, Optional.empty()));
@@ -463,6 +490,9 @@ public final class Plan<T> {
     /**
      * Emits a Kubernetes Event of type {@code Normal} about the resource, if all steps before it are done. So put an Event that announces
      * work, such as {@code Upgrading}, before the steps of that work. Later plans with the same reason and message do not emit a second one.
+     *
+     * <p>The generated roles allow Events in the core API group. Without that permission, the operator writes them to {@code events.k8s.io}, and
+     * kubectl cannot sort them by time. Either group is enough for the operator to become ready.
      *
      * @param reason one word in CamelCase
      * @param message for people

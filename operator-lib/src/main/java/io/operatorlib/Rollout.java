@@ -152,6 +152,9 @@ public final class Rollout {
      * <p>During the replacement, {@code Reconciled} has the reason {@code Replacing}. Afterwards the library enlarges the claims that
      * request less than their template. The condition {@code WorkloadsUpToDate} names pods and claims that lack the change, such as claims that
      * would have to shrink, or whose StorageClass allows no expansion.
+     *
+     * <p>The new StatefulSet has the library's spelling of quantities. If the former one had another, such as {@code 1536Mi} for
+     * {@code 1610612736}, its pods restart once.
      */
     public Rollout replaceable() {
         require("replaceable", "StatefulSet");

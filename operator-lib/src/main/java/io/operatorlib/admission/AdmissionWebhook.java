@@ -98,6 +98,10 @@ public final class AdmissionWebhook<S> {
      *
      * <p>In the API server's messages, this function's webhook has a name that begins with {@code merge}, as in {@code merge.pods.sidecar-operator}.
      *
+     * <p>An item of a list loses the fields that client-java lacks if you change its key, such as the name of a container or the path of a mount.
+     * An item without a key, such as a toleration, loses them if you change both the item and the length of its list. An item that you replace
+     * under the same key or in the same place inherits them.
+     *
      * @throws IllegalStateException if there is such a function already, or the kind is a custom one
      */
     public AdmissionWebhook<S> edits(Function<AdmissionRequest<S>, S> function) {

@@ -37,6 +37,10 @@ import java.util.function.UnaryOperator;
  * <p>Your functions must be pure. During a server-side apply, the API server sends incomplete objects, and the library
  * then calls a typed function several times, with placeholders in the absent fields.
  *
+ * <p>Kubernetes allows 256 KiB of annotations on an object. If the preserved original would take them above 128 KiB, the library preserves
+ * only the part that does not convert back; a spoke's list without keys is kept whole if it loses anything. It first tries your functions on
+ * that part, with the string {@code SeeOther} in place of long required strings, and keeps the whole original if they refuse.
+ *
  * @param <S> the type of the hub's spec
  * @param <T> the type of the hub's status
  */

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The replicas share the certificates of their own certificate authority in a Secret. They write the authority into the
  * CRDs, and renew everything in time. The operator is ready when the API server has had an object converted.
+ *
+ * <p>The API server keeps an idle connection for 90 seconds, and a request fails if the webhook closes that connection at the same moment. So
+ * the operator sets the system properties {@code sun.net.httpserver.idleInterval} and {@code sun.net.httpserver.maxIdleConnections}, unless
+ * you have set them. They apply to all HTTP servers of the JDK in the process. If your program starts such a server before the operator, pass
+ * both on the command line, because the JDK reads them only once.
  */
 public final class ConversionServer {
     /** The path of the webhook. */
@@ -41,6 +46,11 @@ public final class ConversionServer {
     /**
      * A webhook behind the Service with this name; its certificates are in the Secret with the same name. An operator is not ready before
      * its first conversion, so it lets the Service publish addresses that are not ready for as long as that is needed.
+     *
+     * <p>It sets {@code publishNotReadyAddresses} while no replica is ready, and removes the field when all are. A replica that has not become
+     * ready after a minute sets it too, because it may need a conversion that the older replicas get wrong. The operator leaves the field if your
+     * own manifest sets it, or if the Service lacks the annotation {@code operatorlib.io/unready-addresses: on-demand}. Requests then also go to
+     * pods that are starting or stopping, and some of them fail.
      */
     public static ConversionServer behindService(String name) {
         return new ConversionServer(ImmutableServerSettings.of(name, "", PORT, name));

@@ -205,6 +205,10 @@ public final class Crd {
      *   <li>The CRD has the annotations that keep Argo CD, Flux and Helm from deleting it.
      * </ul>
      *
+     * <p>A rollback may also cross a change of the hub. If the field exists only in the newer version, the message names that version, as in
+     * "spec.archive in v1", and a user removes the field by an edit in that version. If both versions have the field, give it the same
+     * {@link Default} in both. Otherwise the conversion copies the new hub's default into the older version, where it counts as set.
+     *
      * @throws IllegalArgumentException if the number is not positive
      */
     public Crd revision(int number) {
@@ -274,6 +278,21 @@ public final class Crd {
      * Makes the leader rewrite stored objects in the hub's version under every {@link CrdPolicy}, for a CRD that Helm or OLM
      * installs. By default it does so only under {@link CrdPolicy#APPLY}. In the CRD, the migration writes only its progress and
      * {@code status.storedVersions}. The generated roles get the permissions.
+     *
+     * <p>Under any policy, the migration rewrites an object by an empty patch. It first reads the object in the old version, unless the CRD has no
+     * webhook and the hub has all fields. With a webhook it also makes a dry run, so an object costs up to three requests. That check fails if the
+     * old version is no longer served, or if an admission webhook or policy refuses the dry run. The migration then goes on if the conversion is
+     * the operator's own, which preserves every value. If another program converts, the operator repeats a refused dry run through the
+     * {@code status} subresource, which needs {@code patch} on it.
+     *
+     * <p>Until an object is migrated, the controller skips it if a write would lose a value:
+     *
+     * <ul>
+     *   <li>Without a webhook, if it has a value in a field that the hub lacks. If the old version is not served either, if its
+     *       {@code managedFields} name such a field, and no client has written it in a served version.
+     *   <li>With the operator's webhook and a hub that lacks one of your fields, if a dry run changes a value.
+     *   <li>With the webhook of another program, if a dry run removes a value other than {@code 0}, {@code false} or an empty string.
+     * </ul>
      */
     public Crd migratingStorage() {
         return with(settings.withMigrating(true));
@@ -303,6 +322,9 @@ public final class Crd {
      *
      * <p>The constraints that this library adds by itself, such as the bounds of an {@code int}, then do not count as
      * breaking changes. A removed field or a changed type is still refused.
+     *
+     * <p>If the installed CRD has no schema, declare every other version that it serves as a spoke, because clients may still use it. Otherwise
+     * the operator refuses the change. The check of stored objects leaves out formats and CEL rules.
      */
     public Crd adoptExisting() {
         return with(settings.withAdopting(true));

@@ -13,6 +13,12 @@ import java.lang.annotation.Target;
  * <pre>{@code
  * record SiteSpec(@Rule(value = "self == oldSelf", message = "the host cannot be changed") String host) {}
  * }</pre>
+ *
+ * <p>A component with Jackson's {@code @JsonProperty} has two names in the schema. A user must not escape a rule with {@code oldSelf} by
+ * switching names, so the schema repeats the rule for such an edit: with {@code self >= oldSelf}, {@code diskSize: 2} can become
+ * {@code disk_size: 3}, but not {@code disk_size: 1}. The repeated rules need no new revision. Inside a list or a map they need
+ * {@link MaxItems} and {@link MaxLength}, also on the keys of a renamed list. The log warns of each rule that cannot be repeated, such as one
+ * with a loop or a pattern, or one on the values of a renamed map.
  */
 @Documented
 @Repeatable(Rule.All.class)

@@ -8,6 +8,10 @@ import java.util.Map;
  *
  * <p>The message of an exception appears in the condition {@code Reconciled}. Throw an {@link io.operatorlib.ActionRejectedException}
  * to choose the reason, and a {@link RetryAfterException} if the system asks for a pause.
+ *
+ * <p>If a name is taken, {@code create} must throw. So with a system that reports success in that case, as SQS does, look before you create.
+ * If the owner key is a prefix of each name, and the system allows no character that could end it, as with S3, use the first 16 hexadecimal
+ * digits of the key's SHA-256 as the prefix.
  */
 public interface ExternalClient<D> {
     /**

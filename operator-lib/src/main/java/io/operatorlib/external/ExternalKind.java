@@ -99,6 +99,10 @@ public final class ExternalKind<D> {
      *         .updateIf(wanted.window() != null && !wanted.window().equals(found.window()), "window")
      *         .waitIf(!found.state().equals("available"), found.state()))
      * }</pre>
+     *
+     * <p>A comparison that ignores a setting that the user has left out cannot notice that the user has removed it, so the setting keeps its last
+     * value. You can do better if the system tells its defaults from explicit settings, as Kafka does. List only the explicit settings, compare
+     * them with {@code equals}, and let {@code update} reset those that are not wanted.
      */
     public ExternalKind<D> comparedBy(BiFunction<D, D, Comparison> function) {
         Objects.requireNonNull(function);

@@ -72,11 +72,9 @@ final class QueueOperator {
     }
     // endregion
 
-    // region callback
     static int onCallback(RunningOperator running, String namespace, String name) {
         return running.trigger(QUEUE, new ResourceKey(namespace, name)) ? 202 : 503;
     }
-    // endregion
 
     // region retry
     static Operator withSlowRetries(Operator operator) {

@@ -36,7 +36,6 @@ record RemoteObjects<O extends KubernetesObject, D>(
     /** No stored object has this version. An apply with it creates an object, but changes none. */
     private static final String ONLY_IF_ABSENT = "1";
 
-    // region remote-list
     @Override
     public Map<String, D> list(ExternalCall call) throws InterruptedException {
         var found = new TreeMap<String, D>();
@@ -49,7 +48,6 @@ record RemoteObjects<O extends KubernetesObject, D>(
     private ClusterClient client(ExternalCall call) throws InterruptedException {
         return KubeApis.client(connect.apply(call.credential("kubeconfig")), call.beginRequest());
     }
-    // endregion
 
     @Override
     public void create(ExternalCall call, String name, D wanted) throws InterruptedException {

@@ -59,6 +59,7 @@ final class BannerExamples {
                         pods,
                         (site, pod) -> site.meta().namespace().equals(pod.namespace())
                                 && site.meta().name().equals(pod.site()))
+                .serverPerResource() // each Site polls its own pods
                 .polls(Banners.class, Duration.ofSeconds(10), seen -> {
                     var addresses = new TreeMap<String, String>();
                     seen.watched(SitePod.class).stream()

@@ -4,12 +4,15 @@ import com.example.site.Dns.DnsChange;
 import com.example.site.Dns.DnsRecord;
 import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
+import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.Plan;
+import io.operatorlib.Resources;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -51,13 +54,26 @@ final class PlanExamples {
     }
     // endregion
 
-    // region restart-at-night
     /** Postpones a plan that deletes a pod until the night. */
     static Plan<SiteStatus> restartAtNight(Observed<SiteSpec, SiteStatus> seen, Plan<SiteStatus> plan) {
         boolean night = seen.now().atOffset(ZoneOffset.UTC).getHour() < 5;
         return plan.deletes(V1Pod.class) && !night
                 ? Plan.<SiteStatus>withoutStatus().requeueAfter(Duration.ofMinutes(10))
                 : plan;
+    }
+
+    record BackupStatus(String schedule) {}
+
+    // region parts
+    static Plan<BackupStatus> planBackup(Observed<?, ?> seen, String schedule, V1PodTemplateSpec pods) {
+        var plan = Plan.of(new BackupStatus(schedule));
+        return schedule.isEmpty() ? plan : plan.apply(Resources.cronJob(seen.childMeta("backup"), schedule, pods));
+    }
+
+    static Plan<SiteStatus> join(Plan<SiteStatus> site, Plan<BackupStatus> backup) {
+        boolean scheduled = !backup.applied(V1CronJob.class).isEmpty();
+        Plan<SiteStatus> both = site.and(backup.withoutReports());
+        return scheduled ? both : both.warningEvent("NoBackup", "this Site is not backed up");
     }
     // endregion
 

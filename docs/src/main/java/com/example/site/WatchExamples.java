@@ -87,7 +87,6 @@ final class WatchExamples {
     }
     // endregion
 
-    // region cleanup-without-token
     static Plan<SiteStatus> unregisterIfPossible(Observed<SiteSpec, SiteStatus> seen) {
         boolean tokenIsGone = seen.whyUnknown(DnsToken.class)
                 .filter(cause -> cause.type() == ExternalState.Cause.Type.NOT_FOUND)
@@ -98,5 +97,4 @@ final class WatchExamples {
         }
         return SiteOperator.unregister(seen);
     }
-    // endregion
 }

@@ -28,7 +28,6 @@ final class JedisValkey implements Valkey {
 
     private static final List<String> ENDED = List.of("success", "failed", "cancelled");
 
-    // region valkey-poll
     @Override
     public Ring ring(Servers servers) throws IOException {
         Map<Integer, ClusterNodes> views = readViews(servers);
@@ -49,7 +48,6 @@ final class JedisValkey implements Valkey {
         });
         return new Ring(slots, joined);
     }
-    // endregion
 
     private static Map<Integer, ClusterNodes> readViews(Servers servers) throws IOException {
         var views = new TreeMap<Integer, ClusterNodes>();

@@ -68,19 +68,15 @@ final class Definitions {
     }
     // endregion
 
-    // region print-definitions
     static String manifests() {
         return registering().crdManifests();
     }
-    // endregion
 
-    // region judge-a-change
     static List<String> whatWouldBreak(String definitionOfTheLastRelease) {
         return CrdCompatibility.between(definitionOfTheLastRelease, DEFINITION).changes(Impact.BREAKING).stream()
                 .map(change -> change.where() + ": " + change.what())
                 .toList();
     }
-    // endregion
 
     static final Crd BOTH = DEFINITION
             .revision(5)

@@ -34,9 +34,12 @@ final class Recipes {
 
     private Recipes() {}
 
-    // region subresource
     record Resize(String cpu) implements ExternalAction {}
 
+    /**
+     * Resizes a pod with fabric8's client, from an external action. {@link ActionContext#timeout}, and a client without retries, keep the request
+     * within the leadership.
+     */
     static void resize(KubernetesClient client, ResourceKey pod, String cpu, ActionContext context) {
         var limits = new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
                 .withRequestTimeout((int)
@@ -54,6 +57,7 @@ final class Recipes {
                 .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), patch);
     }
 
+    /** The library cannot see what fabric8's client calls, so {@link Installation#grant} adds the permissions. */
     static Operator operator(KubernetesClient client) {
         var read =
                 new V1PolicyRule().addApiGroupsItem("").addResourcesItem("pods").addVerbsItem("get");
@@ -71,9 +75,11 @@ final class Recipes {
                                         resize(client, seen.meta().key(), action.cpu(), context))
                         .reconcile(Recipes::reconcile));
     }
-    // endregion
 
-    // region intent
+    /**
+     * Stores the intent in the status before it acts. The library writes the status after the steps, so one plan reports the intent, and the next
+     * one acts. The status is also written if the action fails, so report a result only when you observe it. The action must be safe to repeat.
+     */
     static Plan<WorkerStatus> reconcile(Observed<WorkerSpec, WorkerStatus> seen) {
         String cpu = seen.spec().cpu();
         var intent = new WorkerStatus(cpu);
@@ -81,9 +87,11 @@ final class Recipes {
                 ? Plan.of(intent).runOnce("resized", cpu, new Resize(cpu))
                 : Plan.of(intent).requeueAfter(Duration.ofSeconds(1));
     }
-    // endregion
 
-    // region namespaces
+    /**
+     * Serves the operator again with other namespaces. The probes and webhooks of this replica do not answer in between, and its caches are filled
+     * again. Do not set {@code OPERATORLIB_NAMESPACES}, which would replace the list.
+     */
     static RunningOperator rewatch(RunningOperator running, Operator operator, List<String> namespaces, KubeApi api)
             throws InterruptedException {
         if (namespaces.isEmpty()) {
@@ -95,5 +103,4 @@ final class Recipes {
         }
         return next.serve(OperatorEnvironment.of(api));
     }
-    // endregion
 }

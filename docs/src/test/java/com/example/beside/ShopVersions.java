@@ -13,7 +13,6 @@ import io.operatorlib.leader.LeaderElection;
 final class ShopVersions {
     private ShopVersions() {}
 
-    // region versions
     // region manifest
     static final Kind<Shop.Spec, Shop.Status> V2 =
             Kind.of("example.com", "v2", "Shop", Shop.Spec.class, Shop.Status.class);
@@ -28,6 +27,7 @@ final class ShopVersions {
             .spoke(V1, old -> new Shop.Spec(old.money()), spec -> new Shop.OldSpec(spec.currency()));
     // endregion
 
+    // region serve
     static RunningOperator serve(Crd crd, ConversionServer server, OperatorEnvironment environment)
             throws InterruptedException {
         RunningOperator running = Operator.named("shop-versions")

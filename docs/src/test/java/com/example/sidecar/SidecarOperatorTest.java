@@ -51,7 +51,6 @@ class SidecarOperatorTest {
         return user;
     }
 
-    // region unit
     @Test
     void aPodNeedsItsConfigMap() {
         var request = AdmissionRequest.of(new ResourceKey("shop", "web"), new V1Pod())
@@ -59,7 +58,6 @@ class SidecarOperatorTest {
                 .withLookedUp(Selection.of(V1ConfigMap.class), List.of());
         assertThat(SidecarOperator.validate(request).denials()).containsValue("no ConfigMap web-logs");
     }
-    // endregion
 
     @Test
     void theRulesHoldWithTheGeneratedRolesAndAnOutageBlocksOnlySelectedObjects() {

@@ -8,8 +8,10 @@ import com.example.site.SiteOperator.SiteSpec;
 import com.example.site.SiteOperator.SiteStatus;
 import com.example.site.WatchExamples.SiteFiles;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
@@ -71,6 +73,21 @@ class ExamplesTest {
         var postponed = PlanExamples.restartAtNight(noon, restart);
         assertThat(postponed.hasSteps()).isFalse();
         assertThat(postponed.requeueAfter()).contains(Duration.ofMinutes(10));
+    }
+
+    @Test
+    void joinsTheStepsOfABackupAndWarnsIfItHasNone() {
+        var seen = site().build();
+        var main = Plan.of(new SiteStatus(2));
+        var pods = new V1PodTemplateSpec();
+
+        var nightly = PlanExamples.join(main, PlanExamples.planBackup(seen, "0 2 * * *", pods));
+        var never = PlanExamples.join(main, PlanExamples.planBackup(seen, "", pods));
+
+        assertThat(nightly.status()).isEqualTo(new SiteStatus(2));
+        assertThat(PlannedSteps.of(nightly).objects(V1CronJob.class)).hasSize(1);
+        assertThat(nightly.events()).isEmpty();
+        assertThat(never.events()).extracting(Plan.Note::reason).containsExactly("NoBackup");
     }
 
     @Test

@@ -1,4 +1,3 @@
-// region unit-test
 package com.example.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SiteReconcilerTest {
+    // region unit-test
     private static final String HOST = "www.example.com";
     private static final String ADDRESS = "hello.default.svc.cluster.local";
 
@@ -54,6 +54,7 @@ class SiteReconcilerTest {
         assertThat(PlannedSteps.of(plan).actions()).isEmpty();
         assertThat(plan.events()).extracting(event -> event.reason()).containsExactly("HostTaken");
     }
+    // endregion
 
     @Test
     void unregistersTheHostNameOfADeletedSite() {
@@ -71,4 +72,3 @@ class SiteReconcilerTest {
                 .containsExactly(Condition.unknown(Condition.READY, "DnsUnknown", "connection refused"));
     }
 }
-// endregion

@@ -50,11 +50,12 @@ final class WikiOperator {
     static final Kind<WikiSpec, WikiStatus> WIKI =
             Kind.of("example.com", "v1", "Wiki", WikiSpec.class, WikiStatus.class);
 
-    /** The name of the database's claim is built by hand, so the name of its StatefulSet must need no shortening. */
+    /** The name of the database's claim is built by hand, so the name of its StatefulSet must be valid as it is. */
     private static final Crd CRD = Crd.hub(WIKI)
             .revision(2)
             .acceptNarrowing(2)
-            .rule("size(self.metadata.name) <= 49", "a name has at most 49 characters");
+            .rule("size(self.metadata.name) <= 49", "a name has at most 49 characters")
+            .rule("!self.metadata.name.contains('.')", "a name has no dot");
 
     private static final Pattern RELEASE = Pattern.compile("(.+):v?(\\d{1,4}(\\.\\d{1,4}){0,3})");
 

@@ -36,7 +36,7 @@ class ReleasedExamplesIT {
     private static final String QUICK = "!(slow | large-only) | short-case";
 
     /** Their operators do not work with each name that their CRDs accept. The changelog's step for that is taken by hand. */
-    private static final List<String> WITH_TOO_LONG_NAMES = List.of(
+    private static final List<String> WITH_UNUSABLE_NAMES = List.of(
             "blog/BlogChaosTest",
             "cache/CacheChaosTest",
             "database/DatabaseChaosTest",
@@ -142,10 +142,10 @@ class ReleasedExamplesIT {
             String[] names = entry.split(" ", 2);
             project.copy(tests, "src/test/java", text -> text.replace(names[0] + ";", names[1] + ";"));
         }
-        for (String test : WITH_TOO_LONG_NAMES) {
+        for (String test : WITH_UNUSABLE_NAMES) {
             Path file = tests.resolve("com/example/" + test + ".java");
             Files.writeString(
-                    file, Files.readString(file).replace(".given(", ".exempt(\"longNames\", \"*\", \"known\").given("));
+                    file, Files.readString(file).replace(".given(", ".exempt(\"acceptedNames\", \"*\", \"known\").given("));
         }
         project.upgrade(readUpgradeCommands());
         return project;

@@ -13,7 +13,7 @@ import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import io.operatorlib.testing.internal.trials.children.Links;
-import io.operatorlib.testing.internal.trials.children.LongestNames;
+import io.operatorlib.testing.internal.trials.children.AcceptedNames;
 import io.operatorlib.testing.internal.trials.children.LostStatus;
 import io.operatorlib.testing.internal.trials.children.MissingReferences;
 import io.operatorlib.testing.internal.trials.children.References;
@@ -173,10 +173,10 @@ final class CheckSuite<W> {
                         name,
                         judge -> UnreadyPods.trials(survey, judge),
                         "it needs an edit, and a StatefulSet with several running pods");
-            case LONG_NAMES ->
+            case ACCEPTED_NAMES ->
                 prepareRule(
                         name,
-                        judge -> LongestNames.trials(survey, judge),
+                        judge -> AcceptedNames.trials(survey, judge),
                         "the operator reconciles no custom resource of the setup");
             case LONG_OUTAGES ->
                 prepareRule(

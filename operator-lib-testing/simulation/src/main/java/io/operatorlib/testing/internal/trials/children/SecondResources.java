@@ -85,7 +85,7 @@ public final class SecondResources {
                 trials.add(new Trial(
                         "a copy of " + first + " has the longest allowed name of at most " + limit + " characters",
                         stage -> new SecondResources(stage, first)
-                                .play(manifest -> LongestNames.findLongest(stage, first, manifest, limit))));
+                                .play(manifest -> AcceptedNames.findLongest(stage, first, manifest, limit))));
             }
         }
         return trials;

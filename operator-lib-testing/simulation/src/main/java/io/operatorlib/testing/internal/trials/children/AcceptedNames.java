@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.trials.children;
 
+import java.util.function.Function;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.formats.ChildNames;
 import io.operatorlib.internal.json.Json;
@@ -21,15 +22,16 @@ import java.util.stream.Stream;
 /**
  * Each name that a CRD accepts must work. A name cannot be edited, so a user who learns of the limit too late has to delete the resource.
  *
- * <p><b>Flow.</b> A copy of a resource gets the longest accepted name → if it does not work, further runs search for the longest name that does.
+ * <p><b>Flow.</b> A copy of a resource gets the longest accepted name → if it does not work, further runs search for the longest name that does →
+ * a further copy gets a name with a dot, which no host name of a pod or a Service may have.
  *
  * <p><b>Limits.</b> Nothing is judged if a copy with a short name does not work either, as for a singleton.
  */
-public final class LongestNames {
+public final class AcceptedNames {
     private final ObjectKey original;
     private final Phase start;
 
-    private LongestNames(ObjectKey original, Phase start) {
+    private AcceptedNames(ObjectKey original, Phase start) {
         this.original = original;
         this.start = start;
     }
@@ -45,8 +47,8 @@ public final class LongestNames {
                                 .getOrDefault(id, new JsonObject())
                                 .isEmpty())
                         .forEach(id -> trials.add(new Trial(
-                                phase.describe() + ", a copy of " + id + " gets the longest name that its CRD accepts",
-                                stage -> new LongestNames(id, phase).play(stage, judge))));
+                                phase.describe() + ", a copy of " + id + " gets a long name, or one with a dot",
+                                stage -> new AcceptedNames(id, phase).play(stage, judge))));
             }
         }
         return trials;
@@ -83,9 +85,13 @@ public final class LongestNames {
                 listLimits().map(limit -> findCopy(stage, limit)).distinct().toList()) {
             Optional<String> problem = create(stage, copy);
             if (problem.isPresent()) {
-                report(stage, judge, kind, copy.name().length(), problem.get());
+                reportLength(stage, judge, kind, copy.name().length(), problem.get());
                 return;
             }
+        }
+        ObjectKey dotted = original.named(original.name() + ".b");
+        if (stage.api.accepts(dotted, stage.history.get(original).orElseThrow())) {
+            create(stage, dotted).ifPresent(problem -> reportDot(stage, judge, kind, dotted, problem));
         }
     }
 
@@ -100,7 +106,18 @@ public final class LongestNames {
         return Stream.concat(ofSets, Stream.of(ChildNames.LONGEST)).sorted();
     }
 
-    private void report(Stage stage, Judge judge, String kind, int length, String problem) {
+    private void reportDot(Stage stage, Judge judge, String kind, ObjectKey copy, String problem) {
+        if (!works(stage, copy.name().length()) || works(stage, any -> copy)) {
+            stage.notChecked("a name with a dot for " + original + ", because its copy fails for another reason");
+            return;
+        }
+        stage.requireNo(judge.describeFirst(Stream.of(new Violation(
+                kind,
+                "the CRD of " + kind + " accepts the name " + copy.name() + ", but a name with a dot does not work: " + problem,
+                "let the CRD refuse such names, with .rule(\"!self.metadata.name.contains('.')\", \"a name has no dot\")"))));
+    }
+
+    private void reportLength(Stage stage, Judge judge, String kind, int length, String problem) {
         int shortest = original.name().length() + 2;
         if (!works(stage, shortest) || works(stage, length)) {
             stage.notChecked("a long name of " + original + ", because its copy fails for another reason");
@@ -125,10 +142,15 @@ public final class LongestNames {
     }
 
     private boolean works(Stage stage, int length) {
+        return works(stage, other -> findCopy(other, length));
+    }
+
+    /** Whether a copy works in a run in which it is the only one. */
+    private boolean works(Stage stage, Function<Stage, ObjectKey> copy) {
         return stage.scenario
                 .inAnotherRun(other -> {
                     begin(other);
-                    return create(other, findCopy(other, length)).isEmpty();
+                    return create(other, copy.apply(other)).isEmpty();
                 })
                 .orElse(false);
     }

@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import testsupport.LargeOnly;
 
-/** The rule {@code longNames} finds the length from which an operator fails, and its advice repairs that. */
+/** The rule {@code acceptedNames} finds the length from which an operator fails, and its advice repairs that. */
 @LargeOnly
-class LongNamesTest {
-    private static final String RULE = "longNames";
+class AcceptedNamesTest {
+    private static final String RULE = "acceptedNames";
 
     private static final String BUGS = """
             NAME_IN_LABEL       | 63 | must be no more than 63
@@ -42,8 +42,8 @@ class LongNamesTest {
         SINGLETON,
         NAME_IN_LABEL,
         STATEFUL_SET,
-        LABEL_AFTER_AN_EDIT
-    }
+        LABEL_AFTER_AN_EDIT,
+ CONTAINER_WITH_THE_NAME }
 
     record Spec(boolean extra) {}
 
@@ -63,6 +63,10 @@ class LongNamesTest {
             case SINGLETON -> plan.apply(new V1ConfigMap().metadata(seen.ownedMeta("settings")));
             case NAME_IN_LABEL -> plan.apply(labelled);
             case STATEFUL_SET -> plan.apply(Resources.statefulSet(seen.childMeta("db"), labels, 1, pod));
+            case CONTAINER_WITH_THE_NAME -> {
+                pod.getSpec().getContainers().get(0).name(seen.meta().name());
+                yield plan.apply(Resources.deployment(seen.childMeta("web"), labels, 1, pod));
+            }
             case LABEL_AFTER_AN_EDIT -> seen.spec().extra() ? plan.apply(labelled) : plan;
         };
     }
@@ -88,13 +92,26 @@ class LongNamesTest {
                         "but only " + longest + " work",
                         cause,
                         ".rule(\"size(self.metadata.name) <= " + longest + "\"",
-                        "scenario.exempt(\"longNames\", \"apps\", reason)");
+                        "scenario.exempt(\"acceptedNames\", \"apps\", reason)");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = BUGS)
     void theAdvisedRuleLetsTheCheckPass(Child child, int longest) throws Throwable {
-        Shops.run(RULE, scenario(child, Crd.hub(APP).rule("size(self.metadata.name) <= " + longest, "too long")));
+        Shops.run(RULE, scenario(child, limitTo(longest)));
+    }
+
+    private static Crd limitTo(int longest) {
+        return Crd.hub(APP).rule("size(self.metadata.name) <= " + longest, "too long");
+    }
+
+    @Test
+    void aNameWithADotMustWorkOrBeRefused() throws Throwable {
+        String rule = "!self.metadata.name.contains('.')";
+
+        assertThatThrownBy(() -> Shops.run(RULE, scenario(Child.CONTAINER_WITH_THE_NAME, limitTo(63))))
+                .hasMessageContainingAll("a name with a dot does not work", "containers[0].name", rule);
+        Shops.run(RULE, scenario(Child.CONTAINER_WITH_THE_NAME, limitTo(63).rule(rule, "no dot")));
     }
 
     @Test

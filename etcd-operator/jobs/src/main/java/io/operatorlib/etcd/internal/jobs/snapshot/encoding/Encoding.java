@@ -6,6 +6,8 @@ import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFac
 import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
 import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,7 +28,7 @@ import java.util.zip.GZIPOutputStream;
  * <p>A file is encrypted to all keys, and each of them opens it. The keys are read once, by {@link #of}.
  */
 public final class Encoding {
-    /** One chunk of age. */
+    /** One chunk of age. Without a buffer, the channel of a stream makes a call of the store for each 8 KiB. */
     private static final int BUFFER = 1 << 16;
 
     private final List<AgeKey> keys;
@@ -71,7 +73,7 @@ public final class Encoding {
         try {
             return Channels.newOutputStream(new StandardEncryptingChannelFactory()
                     .newEncryptingChannel(
-                            Channels.newChannel(stored),
+                            Channels.newChannel(new BufferedOutputStream(stored, BUFFER)),
                             keys.stream().map(AgeKey::writer).toList()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java lacks an algorithm of age", e);
@@ -99,7 +101,7 @@ public final class Encoding {
         try {
             return Channels.newInputStream(new StandardDecryptingChannelFactory()
                     .newDecryptingChannel(
-                            Channels.newChannel(stored),
+                            Channels.newChannel(new BufferedInputStream(stored, BUFFER)),
                             keys.stream().map(AgeKey::reader).toList()));
         } catch (GeneralSecurityException e) {
             // unless there is exactly one key, the library gathers the failure of each in one exception

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -102,6 +103,37 @@ final class EncodingTest {
                 }
             }
         }
+    }
+
+    @Test
+    void anEncryptedFileTakesAboutOneCallOfTheStoreForEachChunk() throws IOException {
+        int chunks = 20;
+        var encoding = encoding("none", key);
+        var writes = new AtomicInteger();
+        var stored = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                writes.incrementAndGet();
+                super.write(bytes, offset, length);
+            }
+        };
+        try (var out = encoding.encode(stored)) {
+            out.write(data(chunks * CHUNK));
+        }
+        var reads = new AtomicInteger();
+        var source = new ByteArrayInputStream(stored.toByteArray()) {
+            @Override
+            public synchronized int read(byte[] bytes, int offset, int length) {
+                reads.incrementAndGet();
+                return super.read(bytes, offset, length);
+            }
+        };
+        try (var in = encoding.decode("file" + encoding.suffix(), source)) {
+            assertThat(in.readAllBytes()).isEqualTo(data(chunks * CHUNK));
+        }
+
+        assertThat(writes).hasValueLessThan(2 * chunks);
+        assertThat(reads).hasValueLessThan(2 * chunks);
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class Stages {
     /** The timeout of a fenced write is what remains of the Lease, so it differs after any fault. */
     private static final Pattern TIMEOUT = Pattern.compile("timeout=\\d+ms");
 
-    private static final Pattern EVENT = Pattern.compile("[A-Z]+ /[^?]*/events(/[^/?]+)?(\\?.*)?");
+    private static final Pattern REPORT = Pattern.compile("[A-Z]+ /[^?]*/(status|events(/[^/?]+)?)(\\?.*)?");
 
     private final List<Place> effects = new ArrayList<>();
     private final List<Place> events = new ArrayList<>();
@@ -132,8 +132,9 @@ public final class Stages {
                 || effects.get(effect - 2).stage() != effects.get(effect - 1).stage();
     }
 
-    public boolean writesEvent(int effect) {
-        return EVENT.matcher(effects.get(effect - 1).what()).matches();
+    /** Whether the effect with this number writes a status or an Event. */
+    public boolean onlyReports(int effect) {
+        return REPORT.matcher(effects.get(effect - 1).what()).matches();
     }
 
     /** Makes this a shared run, with these points of a run without faults, in their order. */

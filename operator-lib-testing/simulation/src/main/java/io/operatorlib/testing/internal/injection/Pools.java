@@ -1,9 +1,9 @@
 package io.operatorlib.testing.internal.injection;
 
-import io.operatorlib.testing.internal.BlindSpot;
-import io.operatorlib.testing.internal.Stages;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.InjectionPoint;
+import io.operatorlib.testing.internal.BlindSpot;
+import io.operatorlib.testing.internal.Stages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
  *
  * <ol>
  *   <li>These are last restarts, and each begins a lane: a crash before the first effect of a stage, a crash after any effect
- *       but an Event, which no operator reads, and a restart at a stale API server.
+ *       but a status or an Event, which only report what other effects have done, and a restart at a stale API server.
  *   <li>Each other crash joins a lane before its last restart.
  *   <li>A lost reply joins a lane after all its crashes.
  *   <li>A late or dropped event joins a lane without a restart, because the list after a restart replaces events.
@@ -100,7 +100,7 @@ final class Pools {
         if (isAt(point, CrashPoint.Moment.BEFORE)) {
             return faultFree.beginsStage(point.number());
         }
-        return isAt(point, CrashPoint.Moment.AFTER) ? !faultFree.writesEvent(point.number()) : restarts(point);
+        return isAt(point, CrashPoint.Moment.AFTER) ? !faultFree.onlyReports(point.number()) : restarts(point);
     }
 
     private static boolean restarts(InjectionPoint point) {

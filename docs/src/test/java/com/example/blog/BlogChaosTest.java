@@ -15,7 +15,10 @@ class BlogChaosTest {
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
         var scenario = ChaosScenario.ofOperator("blog", BlogOperator::operator)
-                .exempt("acceptedNames", "blogs", "the CRD must stay as JOSDK has generated it, and so accepts any name")
+                .exempt(
+                        "acceptedNames",
+                        "blogs",
+                        "the CRD must stay as JOSDK has generated it, and so accepts any name")
                 .given("""
                         apiVersion: example.com/v1
                         kind: Blog

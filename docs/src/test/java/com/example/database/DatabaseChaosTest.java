@@ -34,6 +34,7 @@ class DatabaseChaosTest {
                                 == world.catalogs().objects().containsKey("default_shop"));
         // endregion
         return Checks.tests(
-                scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
+                scenario.exempt("ignoredFields", "spec.backupUrl", "only the cleanup reads it"),
+                Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(25));
     }
 }

@@ -29,7 +29,10 @@ class PortalChaosTest {
 
     private static ChaosScenario<World> withPortal(String name) {
         return ChaosScenario.ofFixture(name, World::in, World::cluster)
-                .exempt("acceptedNames", "portals", "the tests of upgrades need the released CRD, which accepts any name")
+                .exempt(
+                        "acceptedNames",
+                        "portals",
+                        "the tests of upgrades need the released CRD, which accepts any name")
                 .given(World.TLS)
                 .given(World.PORTAL)
                 .exempt("ignoredFields", "spec.monitoring.interval", "monitoring is off");

@@ -1,8 +1,8 @@
 package io.operatorlib.testing;
 
+import io.operatorlib.testing.internal.ThreadLines;
 import io.operatorlib.testing.internal.injection.InjectionResults;
 import io.operatorlib.testing.internal.injection.InjectionRuns;
-import io.operatorlib.testing.internal.ThreadLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

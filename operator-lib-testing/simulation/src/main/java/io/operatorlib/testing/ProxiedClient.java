@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,6 +72,7 @@ final class ProxiedClient extends AbstractInvocationHandler {
                     ? new Carried(lost)
                     : new UncheckedIOException(lost);
         };
+        ports.noteArguments(Arrays.asList(arguments), !reads.contains(method.getName()));
         try {
             Object result = reads.contains(method.getName())
                     ? ports.call(name, body, noReply)

@@ -8,18 +8,20 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.Tracing;
 import io.operatorlib.testing.internal.ExternalSystems;
-import io.operatorlib.testing.internal.injection.InjectionResults;
-import io.operatorlib.testing.internal.injection.InjectionRuns;
 import io.operatorlib.testing.internal.Journal;
-import io.operatorlib.testing.internal.injection.Scenario;
 import io.operatorlib.testing.internal.SecondEdits;
 import io.operatorlib.testing.internal.SimCallers;
 import io.operatorlib.testing.internal.Stages;
 import io.operatorlib.testing.internal.api.Effects;
 import io.operatorlib.testing.internal.api.WatchEventLog;
+import io.operatorlib.testing.internal.injection.InjectionResults;
+import io.operatorlib.testing.internal.injection.InjectionRuns;
+import io.operatorlib.testing.internal.injection.Scenario;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -150,5 +152,10 @@ public final class SimInternals {
     /** The user name of the operator's requests. */
     public static String operatorName(SimCluster cluster) {
         return cluster.operator.name();
+    }
+
+    /** Like {@link Sim#eventually}, but returns false when the time is over. */
+    public static boolean passUntil(Sim sim, BooleanSupplier condition, Duration atMost) {
+        return sim.kernel.runUntil("a condition", condition, atMost);
     }
 }

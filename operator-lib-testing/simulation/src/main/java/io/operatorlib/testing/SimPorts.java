@@ -4,14 +4,15 @@ import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.spi.Tracing;
-import io.operatorlib.testing.internal.kernel.Kernel;
-import io.operatorlib.testing.internal.kernel.ProcessRun;
 import io.operatorlib.testing.internal.api.Effects;
 import io.operatorlib.testing.internal.api.Network;
 import io.operatorlib.testing.internal.api.SimKubeApi;
 import io.operatorlib.testing.internal.api.WatchEventLog;
+import io.operatorlib.testing.internal.kernel.Kernel;
+import io.operatorlib.testing.internal.kernel.ProcessRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -135,6 +136,12 @@ public final class SimPorts {
      */
     public <C> C proxy(Class<C> type, C standIn, String... reads) {
         return ProxiedClient.create(this, type, standIn, Set.of(reads));
+    }
+
+    void noteArguments(List<?> arguments, boolean isWrite) {
+        if (process.isOperator() && kernel.external().followsCalls()) {
+            kernel.external().sent().add(arguments, isWrite);
+        }
     }
 
     private RuntimeException refuse(String what, Supplier<? extends RuntimeException> noReply) {

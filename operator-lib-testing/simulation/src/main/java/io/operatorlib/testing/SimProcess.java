@@ -1,8 +1,8 @@
 package io.operatorlib.testing;
 
+import io.operatorlib.testing.internal.api.Network;
 import io.operatorlib.testing.internal.kernel.Kernel;
 import io.operatorlib.testing.internal.kernel.ProcessRun;
-import io.operatorlib.testing.internal.api.Network;
 import java.time.Duration;
 
 /** A simulated process, which a test can crash, pause, cut off from the API server, or give a wrong clock. */

@@ -2,11 +2,11 @@ package io.operatorlib.testing;
 
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.internal.kernel.Kernel;
-import io.operatorlib.testing.internal.kernel.ProcessRun;
 import io.operatorlib.testing.internal.api.Effects;
 import io.operatorlib.testing.internal.api.Network;
 import io.operatorlib.testing.internal.api.WatchEventLog;
+import io.operatorlib.testing.internal.kernel.Kernel;
+import io.operatorlib.testing.internal.kernel.ProcessRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

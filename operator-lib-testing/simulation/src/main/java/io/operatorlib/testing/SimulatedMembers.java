@@ -1,17 +1,13 @@
 package io.operatorlib.testing;
 
-import io.operatorlib.internal.declarations.InstanceLabel;
 import io.kubernetes.client.common.KubernetesObject;
-import io.kubernetes.client.openapi.models.V1ContainerStatus;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
-import io.kubernetes.client.openapi.models.V1PodSpec;
-import io.kubernetes.client.openapi.models.V1PodStatus;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
-import io.operatorlib.Pods;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.declarations.InstanceLabel;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.testing.apiserver.ApiServerInternals;
 import io.operatorlib.testing.internal.Manifests;
@@ -218,9 +214,7 @@ public final class SimulatedMembers<D, M> {
         Optional<String> volume = findClaim(pod)
                 .map(claim -> Optional.ofNullable(read().claims().get(claim)))
                 .orElse(Optional.of(uid));
-        if (set.isEmpty()
-                || volume.isEmpty()
-                || !InstanceLabel.serves(pod)) {
+        if (set.isEmpty() || volume.isEmpty() || !InstanceLabel.serves(pod)) {
             return Optional.empty();
         }
         int ordinal =
@@ -239,7 +233,8 @@ public final class SimulatedMembers<D, M> {
     }
 
     private static Optional<ResourceKey> findClaim(V1Pod pod) {
-        return InstanceLabel.listClaims(pod).stream().map(claim -> new ResourceKey(keyOf(pod).namespace(), claim))
+        return InstanceLabel.listClaims(pod).stream()
+                .map(claim -> new ResourceKey(keyOf(pod).namespace(), claim))
                 .findFirst();
     }
 

@@ -12,4 +12,7 @@ import io.operatorlib.Outcome;
 public record StepFailure(StepName step, Outcome.Cause cause, String reason, String message, boolean alone) {
     /** The reason of a plan that has only stopped to wait. */
     public static final String WAITING = "Waiting";
+
+    /** The reason under which the test of {@code readyDespite} sees a failed Job. */
+    public static final String JOB_FAILED = "JobFailed";
 }

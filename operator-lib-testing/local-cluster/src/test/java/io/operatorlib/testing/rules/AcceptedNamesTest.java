@@ -43,7 +43,8 @@ class AcceptedNamesTest {
         NAME_IN_LABEL,
         STATEFUL_SET,
         LABEL_AFTER_AN_EDIT,
- CONTAINER_WITH_THE_NAME }
+        CONTAINER_WITH_THE_NAME
+    }
 
     record Spec(boolean extra) {}
 

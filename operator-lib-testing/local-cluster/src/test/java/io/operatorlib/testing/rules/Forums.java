@@ -3,6 +3,7 @@ package io.operatorlib.testing.rules;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1JobSpec;
+import io.kubernetes.client.openapi.models.V1JobStatus;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
@@ -39,6 +40,9 @@ final class Forums {
         FAILURE_REMEMBERED,
         FAILURE_NOT_REPORTED,
         FAILURE_COUNTS_AS_END,
+        FAILED_POD_IS_FAILURE,
+        FAILURE_COUNTED_AGAIN,
+        FAILED_JOB_STILL_RUNS,
         CREATES_JOB_ONCE,
         MISSING_JOB_COUNTS_AS_DONE,
         SILENT_WITHOUT_SECRET,
@@ -49,7 +53,7 @@ final class Forums {
 
     record Spec(String version, String secret) {}
 
-    record Status(boolean failed, boolean seeded) {}
+    record Status(boolean failed, int failures, boolean seeded) {}
 
     record Register() implements ExternalAction {}
 
@@ -117,12 +121,12 @@ final class Forums {
     }
 
     private static Plan<Status> migrate(Observed<Spec, Status> seen, Bug bug) {
-        var job = Rollout.of(seen, buildJob(seen));
+        var job = Rollout.of(seen, buildJob(seen, chooseImage(seen, bug)));
         boolean failed = job.failed()
                 || seen.remembered("failed").isPresent()
                 || seen.status().filter(Status::failed).isPresent();
         if (failed && bug == Bug.FAILURE_IN_STATUS) {
-            return Plan.of(new Status(true, false)).and(report(false, job + " has failed"));
+            return Plan.of(new Status(true, 1, false)).and(report(false, job + " has failed"));
         }
         if (failed && bug == Bug.FAILURE_REMEMBERED) {
             return report(false, job + " has failed").remember("failed", "yes");
@@ -132,7 +136,7 @@ final class Forums {
                 .spec(new V1PodSpec()
                         .addContainersItem(new V1Container().name("server").image("forum:1")));
         boolean serves = seen.owned(V1Pod.class).stream().anyMatch(Pods::isReady);
-        var plan = Plan.of(new Status(false, job.complete() && serves))
+        var plan = Plan.of(new Status(false, countFailures(seen, job, bug), job.complete() && serves))
                 .condition(job.readyCondition())
                 .runOnce("registered", "1", new Register())
                 .applyAndWait(job)
@@ -153,7 +157,9 @@ final class Forums {
                     && (bug == Bug.CREATES_JOB_ONCE || bug == Bug.MISSING_JOB_COUNTS_AS_DONE);
             return begun
                     ? report(bug == Bug.MISSING_JOB_COUNTS_AS_DONE, "")
-                    : report(false, "migrating").create(buildJob(seen)).remember("begun", "yes");
+                    : report(false, "migrating")
+                            .create(buildJob(seen, chooseImage(seen, bug)))
+                            .remember("begun", "yes");
         }
         String status = String.valueOf(job.get().getStatus());
         boolean ended = status.contains("type: Complete")
@@ -161,9 +167,34 @@ final class Forums {
         return report(ended, ended ? "" : "migrating");
     }
 
-    private static V1Job buildJob(Observed<Spec, Status> seen) {
-        var container =
-                new V1Container().name("migrate").image("forum:" + seen.spec().version());
+    private static int countFailures(Observed<Spec, Status> seen, Rollout job, Bug bug) {
+        if (job.failed()) {
+            return bug == Bug.FAILURE_COUNTED_AGAIN
+                    ? seen.status().map(Status::failures).orElse(0) + 1
+                    : 1;
+        }
+        boolean hasFailedPod = seen.owned(V1Job.class).stream()
+                .flatMap(live -> Optional.ofNullable(live.getStatus()).map(V1JobStatus::getFailed).stream())
+                .anyMatch(pods -> pods > 0);
+        return hasFailedPod && bug == Bug.FAILED_POD_IS_FAILURE ? 1 : 0;
+    }
+
+    private static String chooseImage(Observed<Spec, Status> seen, Bug bug) {
+        return seen.owned(V1Job.class).stream()
+                .filter(live -> bug == Bug.FAILED_JOB_STILL_RUNS
+                        && !String.valueOf(live.getStatus()).contains("type: Complete"))
+                .map(live -> live.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getContainers()
+                        .get(0)
+                        .getImage())
+                .findFirst()
+                .orElse("forum:" + seen.spec().version());
+    }
+
+    private static V1Job buildJob(Observed<Spec, Status> seen, String image) {
+        var container = new V1Container().name("migrate").image(image);
         var pod = new V1PodSpec().restartPolicy("Never").addContainersItem(container);
         return new V1Job()
                 .metadata(seen.childMeta("migration"))

@@ -25,6 +25,9 @@ class JobsAndReferencesTest {
             failedJobs        | FAILURE_REMEMBERED         | jobs/a-migration | after the cause had ended, and the operator does not create it again
             failedJobs        | FAILURE_NOT_REPORTED       | jobs/a-migration | has failed, and no condition and no Warning Event says so
             failedJobs        | FAILURE_COUNTS_AS_END      | jobs/a-migration | has Ready=True, although jobs.batch default/a-migration has failed
+            failedJobs        | FAILED_POD_IS_FAILURE      | jobs/a-migration | counts as failed after its first failed pod
+            failedJobs        | FAILURE_COUNTED_AGAIN      | jobs/a-migration | a further reconcile changes the status
+            failedJobs        | FAILED_JOB_STILL_RUNS      | jobs/a-migration | an edit of spec.version starts no Job
             deletedJobs       | CREATES_JOB_ONCE           | jobs/a-migration | does not create it again, so the resource waits for ever
             deletedJobs       | MISSING_JOB_COUNTS_AS_DONE | jobs/a-migration | work that was never done counts as done
             missingReferences | SILENT_WITHOUT_SECRET      | secrets/login    | secrets default/login is missing, and no condition

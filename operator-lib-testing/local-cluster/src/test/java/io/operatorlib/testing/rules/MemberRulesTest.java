@@ -3,8 +3,6 @@ package io.operatorlib.testing.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.operatorlib.testing.SimCluster;
-import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.rules.Rings.Bug;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,21 +29,10 @@ class MemberRulesTest {
             scaleDowns   | DRAINS_ONCE             | Drain[member=2]                        | the second scale-down
             """;
 
-    /** After an edit of the spec, the library itself withdraws Ready until the rollout has ended. After another edit, it does not. */
-    private static ChaosScenario<SimCluster> scenario(String rule, Bug bug) {
-        return rule.equals("slowRollouts")
-                ? Rings.scenario(bug)
-                        .patch(
-                                "renew",
-                                "/api/v1/namespaces/default/secrets/tls",
-                                "{\"stringData\": {\"tls.crt\": \"serial-2\"}}")
-                : Rings.scenario(bug);
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = BUGS)
     void theReportBeginsWithTheCauseAndPrintsTheExemption(String rule, Bug bug, String subject, String cause) {
-        Throwable failure = catchThrowable(() -> Shops.run(rule, scenario(rule, bug)));
+        Throwable failure = catchThrowable(() -> Shops.run(rule, Rings.scenario(bug)));
 
         assertThat(failure).hasMessageContaining("scenario.exempt(\"" + rule + "\", \"" + subject + "\", reason)");
         assertThat(String.valueOf(failure.getMessage()).lines())
@@ -58,13 +45,13 @@ class MemberRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = BUGS)
     void thePrintedDeclarationLetsTheRulePass(String rule, Bug bug, String subject) throws Throwable {
-        Shops.run(rule, scenario(rule, bug).exempt(rule, subject, "intended"));
+        Shops.run(rule, Rings.scenario(bug).exempt(rule, subject, "intended"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"longOutages", "unreadyPods", "mountedFiles", "links", "slowRollouts", "scaleDowns"})
     void theCorrectOperatorPasses(String rule) throws Throwable {
-        Shops.run(rule, scenario(rule, Bug.NONE));
+        Shops.run(rule, Rings.scenario(Bug.NONE));
     }
 
     @Test

@@ -131,7 +131,7 @@ class RulesTest {
         assertThatThrownBy(() -> scenario.exempt("outages", "*", "intended"))
                 .hasMessageContaining(
                         "only [" + String.join(", ", RULES)
-                                + ", busyObjects, repeatedEdits, missingReferences, failedJobs, deletedJobs, slowRollouts, scaleDowns, unreadyPods, acceptedNames, longOutages]");
+                                + ", busyObjects, repeatedEdits, missingReferences, failedJobs, deletedJobs, slowRollouts, scaleDowns, unreadyPods, acceptedNames, sentSecrets, longOutages]");
         assertThatThrownBy(() -> scenario.exempt("links", "*", " ")).hasMessageContaining("give the reason");
     }
 

@@ -31,6 +31,7 @@ enum CheckName {
     SCALE_DOWNS,
     UNREADY_PODS,
     ACCEPTED_NAMES,
+    SENT_SECRETS,
     LONG_OUTAGES,
 
     CONVERSIONS,

@@ -125,6 +125,9 @@ final class CheckQueue {
             try {
                 result.complete(new RunningCheck(testClass, scenario, name.toString(), turn).run(this::play));
             } catch (Throwable e) {
+                if (e instanceof AssertionError) {
+                    RunningCheck.logFailed(scenario, name.toString(), String.valueOf(e.getMessage()));
+                }
                 result.completeExceptionally(e);
             }
         }

@@ -12,8 +12,8 @@ import io.operatorlib.testing.internal.trials.Edits;
 import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
-import io.operatorlib.testing.internal.trials.children.Links;
 import io.operatorlib.testing.internal.trials.children.AcceptedNames;
+import io.operatorlib.testing.internal.trials.children.Links;
 import io.operatorlib.testing.internal.trials.children.LostStatus;
 import io.operatorlib.testing.internal.trials.children.MissingReferences;
 import io.operatorlib.testing.internal.trials.children.References;
@@ -21,6 +21,7 @@ import io.operatorlib.testing.internal.trials.children.RegeneratedSecrets;
 import io.operatorlib.testing.internal.trials.children.Wiring;
 import io.operatorlib.testing.internal.trials.deletion.Deletions;
 import io.operatorlib.testing.internal.trials.deletion.PartialCleanup;
+import io.operatorlib.testing.internal.trials.deletion.RepeatedCleanups;
 import io.operatorlib.testing.internal.trials.edits.IgnoredFields;
 import io.operatorlib.testing.internal.trials.edits.ImmutableFields;
 import io.operatorlib.testing.internal.trials.edits.RepeatedEdits;
@@ -30,6 +31,7 @@ import io.operatorlib.testing.internal.trials.external.ExternalDrift;
 import io.operatorlib.testing.internal.trials.external.ExternalNames;
 import io.operatorlib.testing.internal.trials.external.LongOutages;
 import io.operatorlib.testing.internal.trials.external.Outages;
+import io.operatorlib.testing.internal.trials.external.SentSecrets;
 import io.operatorlib.testing.internal.trials.workloads.ChangedVariables;
 import io.operatorlib.testing.internal.trials.workloads.Endpoints;
 import io.operatorlib.testing.internal.trials.workloads.InterruptedJobs;
@@ -156,7 +158,8 @@ final class CheckSuite<W> {
                         "it needs an object that AdmissionWebhook.edits changes");
             case MISSING_REFERENCES ->
                 prepareRule(name, judge -> MissingReferences.trials(survey, judge), NO_REFERENCE);
-            case FAILED_JOBS -> prepareRule(name, judge -> InterruptedJobs.failing(survey, judge), NO_JOB);
+            case FAILED_JOBS ->
+                prepareRule(name, judge -> InterruptedJobs.failing(survey, judgedEdits.get(), judge), NO_JOB);
             case DELETED_JOBS -> prepareRule(name, judge -> InterruptedJobs.deleted(survey, judge), NO_JOB);
             case SLOW_ROLLOUTS ->
                 prepareRule(
@@ -178,6 +181,11 @@ final class CheckSuite<W> {
                         name,
                         judge -> AcceptedNames.trials(survey, judge),
                         "the operator reconciles no custom resource of the setup");
+            case SENT_SECRETS ->
+                prepareRule(
+                        name,
+                        judge -> SentSecrets.trials(survey, judge),
+                        "no write through SimPorts.proxy has a value of a referenced Secret");
             case LONG_OUTAGES ->
                 prepareRule(
                         name,
@@ -253,6 +261,7 @@ final class CheckSuite<W> {
         var trials = new ArrayList<>(Deletions.early(survey));
         if (survey.hasCleanup()) {
             trials.addAll(life.deletion().findFullest().trials(survey));
+            trials.addAll(RepeatedCleanups.trials(survey));
         }
         return trials;
     }

@@ -7,10 +7,11 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
-import io.operatorlib.testing.internal.trials.external.ExternalView;
-import io.operatorlib.testing.internal.trials.deletion.FullestDeletion;
 import io.operatorlib.testing.internal.state.ObjectId;
+import io.operatorlib.testing.internal.trials.RetainedClaims;
 import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.deletion.FullestDeletion;
+import io.operatorlib.testing.internal.trials.external.ExternalView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -133,8 +134,12 @@ final class FinalDeletion<W> {
                 .filter(value -> expected.removed().contains(ObjectId.namePattern(value.identify())))
                 .findFirst()
                 .ifPresent(value -> problems.add("an external system still has " + value));
+        // such a deletion has not ended, so an expectation may see the resource without its objects
+        boolean waitsForUser = resources.stream()
+                .flatMap(path -> scenario.cluster(world).get(path).stream())
+                .anyMatch(RetainedClaims::holdUp);
         scenario.unmet(world).stream()
-                .filter(name -> !expected.unmet().contains(name) && !excused.test(name))
+                .filter(name -> !waitsForUser && !expected.unmet().contains(name) && !excused.test(name))
                 .forEach(name -> problems.add("this is not true: " + name));
         return problems;
     }

@@ -58,6 +58,7 @@ public final class ExternalSystems {
 
     private final LongSupplier nanos;
     private final SlowObjects slowObjects;
+    private final SentValues sent = new SentValues();
     private final Map<String, Read> reads = new TreeMap<>();
     private final Map<Poll, Object> polled = new HashMap<>();
     private final Map<Poll, Long> retries = new HashMap<>();
@@ -76,6 +77,10 @@ public final class ExternalSystems {
     public ExternalSystems(LongSupplier nanos) {
         this.nanos = nanos;
         this.slowObjects = new SlowObjects(nanos);
+    }
+
+    public SentValues sent() {
+        return sent;
     }
 
     public SlowObjects slowObjects() {

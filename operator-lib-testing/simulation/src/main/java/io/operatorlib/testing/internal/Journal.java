@@ -94,7 +94,8 @@ public final class Journal {
     }
 
     /** Adds an effect that an actor of the operator is about to have. */
-    public Entry addEffect(long nanos, String step, String resource, String what, boolean external) { var entry = new Entry(nanos, external ? Type.EXTERNAL : Type.WRITE, what);
+    public Entry addEffect(long nanos, String step, String resource, String what, boolean external) {
+        var entry = new Entry(nanos, external ? Type.EXTERNAL : Type.WRITE, what);
         entries.add(entry);
         effects.add(entry);
         entry.step = step.isEmpty() ? "" : step + " for " + resource;
@@ -227,7 +228,7 @@ public final class Journal {
                 "%10.3f %4s  %s%s",
                 entry.nanos / 1e9,
                 mark,
-                shorten(entry.name()),
+                shorten(LongNames.shortenIn(generated.conceal(entry.name()))),
                 entry.problem.isEmpty() ? "" : " (" + entry.problem + ")");
     }
 

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal;
 
-import java.time.Instant;
 import com.google.gson.JsonObject;
 import io.operatorlib.Outcome;
 import io.operatorlib.ValueInternals;
@@ -9,6 +8,7 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.steps.StepFailure;
 import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.spi.ApiRequest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -103,9 +103,9 @@ public final class OperatorErrors {
                 StepName.Type.APPLY,
                 Json.text(workload, "kind"),
                 Json.key(workload).name());
-        var failure = new StepFailure(step, Outcome.Cause.OTHER, "RolloutFailed", "no pod is ready", /* alone= */ true);
-        return harmless.getOrDefault(kind, failed -> false)
-                .test(ValueInternals.toOutcome(failure, Instant.EPOCH, 1));
+        String reason = Json.text(workload, "kind").equals("Job") ? StepFailure.JOB_FAILED : "RolloutFailed";
+        var failure = new StepFailure(step, Outcome.Cause.OTHER, reason, "no pod is ready", /* alone= */ true);
+        return harmless.getOrDefault(kind, failed -> false).test(ValueInternals.toOutcome(failure, Instant.EPOCH, 1));
     }
 
     public boolean hasException() {

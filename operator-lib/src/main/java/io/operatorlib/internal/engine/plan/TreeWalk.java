@@ -11,6 +11,7 @@ import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.plan.StepRule.Hold;
 import io.operatorlib.internal.engine.plan.StepRule.Result;
 import io.operatorlib.internal.steps.Step;
+import io.operatorlib.internal.steps.StepFailure;
 import io.operatorlib.internal.steps.StepName;
 import io.operatorlib.leader.LeadershipLostException;
 import java.util.List;
@@ -34,9 +35,6 @@ import java.util.Optional;
  * and the condition counts unless one has failed.
  */
 final class TreeWalk<S, T> {
-    /** The reason under which the test of {@code readyDespite} sees a failed Job. */
-    private static final String JOB_FAILED = "JobFailed";
-
     private final PlanRun<S, T> run;
     private final StepLog log;
     /** False for a plan that was refused. */
@@ -147,7 +145,9 @@ final class TreeWalk<S, T> {
                 Result result = rule.carryOut(name);
                 if (result.state() == StepState.WAITING && rule.hasFailedJob()) {
                     noteOpen(name, result.state(), result.reason(), /* hasFailed= */ true);
-                    run.attempt().noteFailedJob(Failure.of(name, Outcome.Cause.OTHER, JOB_FAILED, result.reason()));
+                    run.attempt()
+                            .noteFailedJob(
+                                    Failure.of(name, Outcome.Cause.OTHER, StepFailure.JOB_FAILED, result.reason()));
                 }
                 run.attempt()
                         .takeRefusedRotation()

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.cluster.controllers;
 
-import io.operatorlib.internal.declarations.InstanceLabel;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
@@ -11,6 +10,7 @@ import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSetStatus;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.operatorlib.Observed;
+import io.operatorlib.internal.declarations.InstanceLabel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

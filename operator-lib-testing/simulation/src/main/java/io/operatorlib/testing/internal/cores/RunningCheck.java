@@ -38,6 +38,15 @@ public record RunningCheck(String testClass, String scenario, String check, Core
         LOG.info("passed scenario={} check={} result=\"{}\"", scenario, check, summary);
     }
 
+    /** Logs a failure at once, because JUnit reports it only after the tests before it. */
+    public static void logFailed(String scenario, String check, String report) {
+        LOG.info(
+                "failed scenario={} check={} cause=\"{}\"",
+                scenario,
+                check,
+                report.lines().findFirst().orElse(""));
+    }
+
     /** Logs that a check has nothing to test. */
     public static void logNotRun(String scenario, String check, String reason) {
         LOG.info("not run scenario={} check={} reason=\"{}\"", scenario, check, reason);

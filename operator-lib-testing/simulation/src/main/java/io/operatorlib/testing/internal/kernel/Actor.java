@@ -1,7 +1,7 @@
 package io.operatorlib.testing.internal.kernel;
 
-import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.Crashed;
+import io.operatorlib.testing.internal.Journal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

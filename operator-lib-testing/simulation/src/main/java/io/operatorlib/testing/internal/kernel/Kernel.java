@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.kernel;
 
+import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.BugExceptions;
 import io.operatorlib.testing.internal.Crashed;
 import io.operatorlib.testing.internal.EventLog;
@@ -7,7 +8,6 @@ import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.Stages;
-import io.operatorlib.testing.SimulationFailure;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.operatorlib.testing.internal.kernel;
 
+import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.internal.BugExceptions;
 import io.operatorlib.testing.internal.OperatorErrors;
-import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

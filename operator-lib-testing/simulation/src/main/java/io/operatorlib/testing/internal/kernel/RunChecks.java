@@ -1,7 +1,7 @@
 package io.operatorlib.testing.internal.kernel;
 
-import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.internal.Invariants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -14,7 +14,7 @@ public record Field(ObjectId object, String path) {
         return POD_TEMPLATE.matcher(path).find();
     }
 
-    boolean inStatus() {
+    public boolean inStatus() {
         return path.startsWith("status");
     }
 
@@ -22,7 +22,7 @@ public record Field(ObjectId object, String path) {
         return path.contains("onditions[");
     }
 
-    boolean isMessage() {
+    public boolean isMessage() {
         return inStatus() && MESSAGE.matcher(path).find();
     }
 

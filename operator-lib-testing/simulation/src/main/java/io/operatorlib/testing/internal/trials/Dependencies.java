@@ -2,6 +2,7 @@ package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.conversion.Conversion;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.SimCallers;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param hasSlowObjects whether it writes objects of a simulated kind that is slow
  * @param editsObjects whether its webhook changes an object with {@code edits}
  * @param effectsOfSetup the number of its effects from the setup to the first edit
+ * @param sentBySetup the data in its external writes during the setup
  */
 public record Dependencies(
         List<String> resourcePaths,
@@ -33,10 +35,18 @@ public record Dependencies(
         boolean hasSlowObjects,
         boolean editsObjects,
         int effectsOfSetup,
+        Set<String> sentBySetup,
         List<Conversion<?, ?>> conversions) {
 
     /** A referenced object as it is after the setup. */
-    public record Reference(ObjectKey id, String path, JsonObject object) {}
+    public record Reference(ObjectKey id, String path, JsonObject object) {
+        /** The merge patch that gives a key of a ConfigMap or Secret a similar value. */
+        public JsonObject toEdit(String key) {
+            var data = new JsonObject();
+            data.addProperty(key, SimilarValues.changeData(object, key));
+            return Json.with(new JsonObject(), "data", data);
+        }
+    }
 
     /** Follows the undisturbed run. */
     static final class Recorder {
@@ -47,6 +57,7 @@ public record Dependencies(
         private final List<Reference> given = new ArrayList<>();
         private int effectsOfInstallation;
         private int effectsOfSetup;
+        private Set<String> sentBySetup = Set.of();
         private boolean setUp;
 
         Recorder(Stage stage) {
@@ -75,6 +86,7 @@ public record Dependencies(
             if (!setUp) {
                 setUp = true;
                 effectsOfSetup = countEffects() - effectsOfInstallation;
+                sentBySetup = stage.external().sent().listData();
                 created.forEach(id -> stage.history
                         .get(id)
                         .ifPresent(object -> given.add(new Reference(id, stage.api.path(id), object))));
@@ -97,6 +109,7 @@ public record Dependencies(
                     stage.external().slowObjects().wereUsed(),
                     SimInternals.secondEdits(stage.cluster).wereTried(),
                     effectsOfSetup,
+                    sentBySetup,
                     SimInternals.conversions(stage.cluster));
         }
     }

@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -103,6 +105,24 @@ public final class Edits {
         if (earlier != null && judge.describeFirst(rule.apply(earlier)).isEmpty()) {
             return;
         }
+        Supplier<Reaction> reaction = makeEdit(stage, one);
+        judge.awaitNone(stage, () -> rule.apply(reaction.get()));
+    }
+
+    /** The first edit of a phase to which the operator reacts in a certain way. An edit that no rule has made yet gets a run of its own. */
+    public Optional<Edit> findFirst(Stage stage, Phase start, Predicate<Reaction> wanted) {
+        return planned.stream()
+                .filter(one -> one.edit().start().equals(start))
+                .filter(one -> Optional.ofNullable(known.get(one.description()))
+                        .or(() -> stage.scenario.inAnotherRun(
+                                other -> makeEdit(other, one).get()))
+                        .filter(wanted)
+                        .isPresent())
+                .map(Planned::edit)
+                .findFirst();
+    }
+
+    private Supplier<Reaction> makeEdit(Stage stage, Planned one) {
         stage.playUntil(one.edit().start());
         Supplier<Reaction> reaction = Reaction.record(stage);
         one.edit().make().accept(stage);
@@ -111,6 +131,6 @@ public final class Edits {
         }
         stage.awaitRest(Stage.SETTLED);
         known.put(one.description(), reaction.get());
-        judge.awaitNone(stage, () -> rule.apply(reaction.get()));
+        return reaction;
     }
 }

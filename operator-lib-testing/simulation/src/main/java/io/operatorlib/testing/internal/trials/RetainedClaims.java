@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The deletion of a resource waits while its host could return from retained claims. A check then does what the message asks of a user. */
-final class RetainedClaims {
+public final class RetainedClaims {
     private final Sim sim;
     private final NeighbourApi api;
     private final History history;
@@ -36,13 +36,22 @@ final class RetainedClaims {
 
     private Stream<ObjectKey> findAwaitedBy(JsonObject resource) {
         String namespace = Json.key(resource).namespace();
-        return Json.objects(resource, "status", "conditions").stream()
-                .map(condition -> Json.text(condition, "message"))
-                .filter(message -> message.contains(Host.KEEPS_DATA))
+        return findMessages(resource)
                 .flatMap(message -> api.list("persistentvolumeclaims").entrySet().stream()
                         .filter(claim -> !Json.deleting(claim.getValue()))
                         .map(Map.Entry::getKey)
                         .filter(claim -> claim.namespace().equals(namespace) && isNamedIn(message, claim)));
+    }
+
+    /** Whether the deletion of a resource waits for such claims. */
+    public static boolean holdUp(JsonObject resource) {
+        return findMessages(resource).findAny().isPresent();
+    }
+
+    private static Stream<String> findMessages(JsonObject resource) {
+        return Json.objects(resource, "status", "conditions").stream()
+                .map(condition -> Json.text(condition, "message"))
+                .filter(message -> message.contains(Host.KEEPS_DATA));
     }
 
     private static boolean isNamedIn(String message, ObjectKey claim) {

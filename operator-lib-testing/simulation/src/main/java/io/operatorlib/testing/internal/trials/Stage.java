@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -202,7 +203,7 @@ public final class Stage {
     }
 
     /** The same with any further edit, which must not wait. */
-    void startFresh(Phase phase, Consumer<Stage> edit) {
+    public void startFresh(Phase phase, Consumer<Stage> edit) {
         leaveScenario();
         sim.pass(STARTUP);
         var partition = new ApiFault.Partition();
@@ -249,6 +250,11 @@ public final class Stage {
             }
         } while (problem.isPresent() && sim.elapsed().compareTo(end) < 0);
         requireNo(problem);
+    }
+
+    /** Lets the run go on until a condition is true, and tells whether that happened within the scenario's time. */
+    public boolean passUntil(BooleanSupplier condition) {
+        return SimInternals.passUntil(sim, condition, scenario.convergence());
     }
 
     /** Fails the run with a problem, and with what the resources report. */

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal.trials;
 
-
 /**
  * What a rule has found.
  *

@@ -1,11 +1,11 @@
 package io.operatorlib.testing.internal.upgrade;
 
-import io.operatorlib.internal.declarations.InstanceLabel;
 import static io.operatorlib.testing.internal.upgrade.UpgradeComparison.kind;
 import static io.operatorlib.testing.internal.upgrade.UpgradeComparison.title;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.declarations.InstanceLabel;
 import io.operatorlib.internal.json.Json;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,10 +24,7 @@ import java.util.stream.Stream;
 final class Disconnections {
     /** Labels that Kubernetes gives to pods, so that no template has them. */
     private static final Set<String> ADDED_LABELS = Set.of(
-            InstanceLabel.POD_NAME,
-            "apps.kubernetes.io/pod-index",
-            "controller-revision-hash",
-            "pod-template-hash");
+            InstanceLabel.POD_NAME, "apps.kubernetes.io/pod-index", "controller-revision-hash", "pod-template-hash");
 
     private final List<JsonObject> before;
     private final List<JsonObject> after;

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal.trials.children;
 
-import java.util.function.Function;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.formats.ChildNames;
 import io.operatorlib.internal.json.Json;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -111,10 +111,14 @@ public final class AcceptedNames {
             stage.notChecked("a name with a dot for " + original + ", because its copy fails for another reason");
             return;
         }
-        stage.requireNo(judge.describeFirst(Stream.of(new Violation(
-                kind,
-                "the CRD of " + kind + " accepts the name " + copy.name() + ", but a name with a dot does not work: " + problem,
-                "let the CRD refuse such names, with .rule(\"!self.metadata.name.contains('.')\", \"a name has no dot\")"))));
+        stage.requireNo(
+                judge.describeFirst(
+                        Stream.of(
+                                new Violation(
+                                        kind,
+                                        "the CRD of " + kind + " accepts the name " + copy.name()
+                                                + ", but a name with a dot does not work: " + problem,
+                                        "let the CRD refuse such names, with .rule(\"!self.metadata.name.contains('.')\", \"a name has no dot\")"))));
     }
 
     private void reportLength(Stage stage, Judge judge, String kind, int length, String problem) {

@@ -1,17 +1,17 @@
 package io.operatorlib.testing.internal.trials.children;
 
-import io.operatorlib.testing.internal.trials.Judge;
-import io.operatorlib.testing.internal.trials.PodTemplates;
-import io.operatorlib.testing.internal.trials.Violation;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.selector.LabelSelector;
+import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.PodTemplates;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

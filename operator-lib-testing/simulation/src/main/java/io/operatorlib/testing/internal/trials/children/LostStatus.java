@@ -1,14 +1,14 @@
 package io.operatorlib.testing.internal.trials.children;
 
-import io.operatorlib.testing.internal.trials.Judge;
-import io.operatorlib.testing.internal.trials.Violation;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
+import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import io.operatorlib.testing.internal.trials.Work;
 import java.util.List;
 import java.util.stream.Stream;

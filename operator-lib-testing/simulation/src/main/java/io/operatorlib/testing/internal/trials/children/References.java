@@ -6,16 +6,21 @@ import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
 import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Statuses;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The objects that resources refer to, such as a Secret with credentials. Users create and delete objects in any order. */
 public final class References {
     private References() {}
 
-    /** Each referenced object is missing for a while: at first, and later. The resources must work once it exists. */
+    /**
+     * Each referenced object is missing for a while: at first, and later. A resource of each kind comes late too, because one may refer to another. The resources must
+     * work once it exists.
+     */
     public static List<Trial> late(Survey survey) {
         var trials = new ArrayList<Trial>();
         Phase usual = survey.phases().get(0);
@@ -25,9 +30,31 @@ public final class References {
                 createAfterPause(stage, one, usual);
             }));
             trials.add(new Trial(one.id() + " is deleted, and created again", stage -> {
-                removeLater(stage, one);
-                createAfterPause(stage, one, usual);
+                stage.setUp();
+                Statuses before = Statuses.of(stage);
+                remove(stage, one);
+                Statuses reported = createAfterPause(stage, one, usual).lackingIn(before);
+                if (reported.sharedWith(Statuses.of(stage)).describeFirst().isPresent()) {
+                    stage.awaitNoProblem(
+                            () -> reported.sharedWith(Statuses.of(stage))
+                                    .describeFirst()
+                                    .map(
+                                            field -> "the status still has what it got while " + one.id()
+                                                    + " was missing: " + field
+                                                    + "\nadvice: compute the whole status anew in each reconcile. If the field records the past, declare it with ChaosScenario.ignoreField"));
+                }
             }));
+        }
+        if (survey.resources().size() > 1) {
+            survey.resources()
+                    .forEach(id -> trials.add(new Trial(id + " is created after the other resources", stage -> {
+                        var resource = new Dependencies.Reference(
+                                id,
+                                stage.api.path(id),
+                                Objects.requireNonNull(usual.resources().get(id)));
+                        removeAtFirst(stage, resource);
+                        createAfterPause(stage, resource, usual);
+                    })));
         }
         return trials;
     }
@@ -35,6 +62,10 @@ public final class References {
     /** Runs the setup, and then deletes a referenced object. */
     public static void removeLater(Stage stage, Dependencies.Reference reference) {
         stage.setUp();
+        remove(stage, reference);
+    }
+
+    private static void remove(Stage stage, Dependencies.Reference reference) {
         stage.leaveScenario();
         stage.beginDeletion(List.of(reference.id()), "Background");
     }
@@ -51,14 +82,17 @@ public final class References {
         stage.sim.end(partition);
     }
 
-    private static void createAfterPause(Stage stage, Dependencies.Reference reference, Phase usual) {
+    /** Returns the statuses at the end of the pause. */
+    private static Statuses createAfterPause(Stage stage, Dependencies.Reference reference, Phase usual) {
         stage.sim.pass(Stage.SETTLED);
+        Statuses meanwhile = Statuses.of(stage);
         if (!stage.api.create(reference.id(), reference.object())) {
             throw new Trial.Impossible(reference.id() + " cannot be created later");
         }
         stage.awaitNoProblem(() -> stage.findUnmet()
                 .or(() -> Phase.of(stage).findChangedCondition(usual, stage.scenario))
                 .map(problem -> "the operator does not recover when " + reference.id() + " appears: " + problem));
+        return meanwhile;
     }
 
     /** Each referenced object and each resource goes before the other resources of its namespace, as when that is deleted. */

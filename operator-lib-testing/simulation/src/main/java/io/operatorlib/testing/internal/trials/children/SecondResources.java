@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Flow.</b> The second resource is created → the scenario's edits are made → the second resource is deleted → the
  * scenario's expectations must be true. The operator must come to rest after each of these.
  *
- * <p><b>Guarantees.</b> What is done for one of the two resources changes no child of the other. The second one need not
+ * <p><b>Guarantees.</b> What is done for one of the two resources changes no child of the other, and no pod of such a child. The second one need not
  * work: a condition may say why it does not.
  */
 public final class SecondResources {
@@ -128,12 +128,18 @@ public final class SecondResources {
     }
 
     private boolean belongsToAnother(String uid, ObjectKey second) {
+        Set<ObjectKey> chain = listControllers(stage.history.find(uid));
+        return stage.history.resources().stream().anyMatch(id -> !id.equals(second) && chain.contains(id));
+    }
+
+    /** An object, its controller, the controller of that, and so on. */
+    private Set<ObjectKey> listControllers(Optional<ObjectKey> object) {
         var visited = new HashSet<ObjectKey>();
-        Optional<ObjectKey> owner = stage.history.find(uid);
+        Optional<ObjectKey> owner = object;
         while (owner.isPresent() && visited.add(owner.get())) {
             owner = stage.history.get(owner.get()).flatMap(stage.history::controller);
         }
-        return stage.history.resources().stream().anyMatch(id -> !id.equals(second) && visited.contains(id));
+        return visited;
     }
 
     private void check(History.Change change, ObjectKey second) {
@@ -147,7 +153,7 @@ public final class SecondResources {
                 && before != null
                 && change.byOperator()
                 && !stage.isPeriodic(change)
-                && stage.history.controller(before).equals(Optional.of(owner))) {
+                && listControllers(stage.history.controller(before)).contains(owner)) {
             stage.violated("the operator " + change.verb() + " " + change.id() + ", which belongs to " + owner
                     + ", when it worked for " + (owner.equals(first) ? second : first) + "\n" + change);
         }

@@ -1,12 +1,12 @@
 package io.operatorlib.testing.internal.trials.children;
 
-import io.operatorlib.testing.internal.trials.PodTemplates;
-import io.operatorlib.testing.internal.trials.Removals;
-import io.operatorlib.testing.internal.trials.Violation;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.PodTemplates;
+import io.operatorlib.testing.internal.trials.Removals;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.util.Objects;
 import java.util.stream.Stream;
 

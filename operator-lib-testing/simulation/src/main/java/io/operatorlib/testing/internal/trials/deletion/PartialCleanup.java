@@ -1,13 +1,13 @@
 package io.operatorlib.testing.internal.trials.deletion;
 
-import io.operatorlib.testing.internal.trials.external.ExternalView;
-import io.operatorlib.testing.internal.trials.external.SpecValues;
 import com.google.gson.JsonArray;
 import io.operatorlib.testing.internal.ExternalValue;
 import io.operatorlib.testing.internal.trials.Phase;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.external.ExternalView;
+import io.operatorlib.testing.internal.trials.external.SpecValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

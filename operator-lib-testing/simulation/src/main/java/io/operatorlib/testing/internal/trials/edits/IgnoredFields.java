@@ -1,13 +1,13 @@
 package io.operatorlib.testing.internal.trials.edits;
 
-import io.operatorlib.testing.internal.trials.Edits;
-import io.operatorlib.testing.internal.trials.Judge;
-import io.operatorlib.testing.internal.trials.Reaction;
-import io.operatorlib.testing.internal.trials.Violation;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.internal.trials.Edits;
+import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.Reaction;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

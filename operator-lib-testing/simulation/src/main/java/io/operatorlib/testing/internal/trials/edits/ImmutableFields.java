@@ -3,8 +3,8 @@ package io.operatorlib.testing.internal.trials.edits;
 import io.operatorlib.testing.internal.trials.Edits;
 import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Reaction;
-import io.operatorlib.testing.internal.trials.Violation;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 

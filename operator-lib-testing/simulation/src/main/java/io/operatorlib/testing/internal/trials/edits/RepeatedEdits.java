@@ -1,11 +1,11 @@
 package io.operatorlib.testing.internal.trials.edits;
 
-import io.operatorlib.testing.internal.trials.Judge;
-import io.operatorlib.testing.internal.trials.Violation;
 import io.operatorlib.testing.SimInternals;
+import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,5 @@
 package io.operatorlib.testing.internal.trials.edits;
 
-import io.operatorlib.testing.internal.trials.external.ExternalView;
-import io.operatorlib.testing.internal.trials.external.SpecValues;
 import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
@@ -16,6 +14,8 @@ import io.operatorlib.testing.internal.trials.SpecSwitch;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.external.ExternalView;
+import io.operatorlib.testing.internal.trials.external.SpecValues;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

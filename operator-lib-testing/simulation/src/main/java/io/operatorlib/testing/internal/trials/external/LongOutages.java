@@ -1,14 +1,14 @@
 package io.operatorlib.testing.internal.trials.external;
 
-import io.operatorlib.testing.internal.trials.Judge;
-import io.operatorlib.testing.internal.trials.Removals;
-import io.operatorlib.testing.internal.trials.Violation;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.Removals;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,23 @@
 package io.operatorlib.testing.internal.trials.workloads;
 
-import io.operatorlib.testing.internal.trials.Judge;
-import io.operatorlib.testing.internal.trials.Messages;
-import io.operatorlib.testing.internal.trials.Violation;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.internal.trials.Edits;
 import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.Judge;
+import io.operatorlib.testing.internal.trials.Messages;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
 import io.operatorlib.testing.internal.trials.PodWebhook;
+import io.operatorlib.testing.internal.trials.Reaction;
 import io.operatorlib.testing.internal.trials.Stage;
+import io.operatorlib.testing.internal.trials.Statuses;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -23,22 +26,26 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * A Job of the operator fails for a cause that then ends, or a user deletes it while it runs.
  *
- * <p><b>Flow.</b> A webhook keeps the pods of one Job pending → the Job gets the condition {@code Failed}, or is deleted → a user deletes a
- * failed Job that the operator has left. Every later Job succeeds.
+ * <p><b>Flow.</b> A webhook keeps the pods of one Job pending → one pod fails, and the Job tries again → the Job gets the condition {@code Failed} →
+ * a user deletes a failed Job that the operator has left, or makes an edit that asks for the next one. Every later Job succeeds.
  *
- * <p><b>Guarantees.</b> Unless the operator retries by itself, it names the failed Job, and does not claim success. In the end the work has
- * run again, and the resources are as without the interruption.
+ * <p><b>Guarantees.</b> A failed pod does not count as a failed Job. Unless the operator retries by itself, it names the failed Job, does not claim
+ * success, and keeps its status as it is. In the end the work has run again, and the resources are as without the interruption.
  *
  * <p><b>Limits.</b> The Jobs of a cleanup and those of a CronJob are not interrupted.
  */
 public final class InterruptedJobs {
     /** Long enough for the operator to see that the Job runs. */
     private static final Duration RUNNING = Duration.ofSeconds(10);
+
+    /** Longer than Kubernetes' pause before the second pod of a Job. */
+    private static final Duration RETRY = Duration.ofSeconds(20);
 
     /** What Kubernetes reports at the end of a Job's attempts. */
     private static final String FAILED = """
@@ -76,8 +83,11 @@ public final class InterruptedJobs {
         this.position = position;
     }
 
-    public static List<Trial> failing(Survey survey, Judge judge) {
-        return derive(survey, judge, " fails ", InterruptedJobs::fail);
+    public static List<Trial> failing(Survey survey, Edits edits, Judge judge) {
+        var trials = new ArrayList<>(derive(survey, judge, " fails ", InterruptedJobs::fail));
+        trials.addAll(
+                derive(survey, judge, " fails, and an edit asks for the next one, ", run -> run.failAndEdit(edits)));
+        return trials;
     }
 
     public static List<Trial> deleted(Survey survey, Judge judge) {
@@ -125,7 +135,9 @@ public final class InterruptedJobs {
         stage.history.listen(this::record);
         PodWebhook.install(
                 stage,
-                request -> Json.text(request, "operation").equals("CREATE") || !isHeld(Json.object(request, "object")));
+                request -> Json.text(request, "operation").equals("CREATE")
+                        || !isHeld(Json.object(request, "object"))
+                        || Json.text(request, "object", "status", "phase").equals("Failed"));
         try {
             start.ifPresentOrElse(any -> stage.scenario.edit(usual.lastEdit()), stage::beginSetup);
             stage.sim.eventually(stage.scenario.convergence(), "the Job has a pod", () -> !heldPods.isEmpty());
@@ -136,12 +148,16 @@ public final class InterruptedJobs {
             throw new Trial.Impossible("the step waits for its Job, or the Job gets no pod");
         }
         stage.sim.pass(RUNNING);
-        if (findHeld()
-                .filter(job -> Json.objects(job, "status", "conditions").isEmpty())
-                .isEmpty()) {
+        if (!isRunning()) {
             throw new Trial.Impossible(id() + " ends although its pod is pending");
         }
         createdBefore = created.size();
+    }
+
+    private boolean isRunning() {
+        return findHeld()
+                .filter(job -> Json.objects(job, "status", "conditions").isEmpty())
+                .isPresent();
     }
 
     private void record(History.Change change) {
@@ -202,21 +218,90 @@ public final class InterruptedJobs {
         awaitRecovery(id() + " was deleted while it ran");
     }
 
+    /** Fails the Job's pod if the Job then tries again, and returns what that has changed in the statuses. */
+    private Statuses failOnePod() {
+        Statuses running = Statuses.of(stage);
+        if (countAttempts(findHeld().orElseThrow()) > 1) {
+            stage.api.patch(heldPods.get(0), "/status", Json.parse("{\"status\": {\"phase\": \"Failed\"}}"));
+            stage.sim.pass(RETRY);
+            if (!isRunning()) {
+                throw new Trial.Impossible(id() + " ends with its first failed pod");
+            }
+        }
+        return Statuses.of(stage).since(running);
+    }
+
+    private static long countAttempts(JsonObject job) {
+        return Json.number(BACKOFF_LIMIT, job, "spec", "backoffLimit") + 1;
+    }
+
+    private void failForGood() {
+        String condition = CONDITION.formatted(stage.sim.scheduler().now().truncatedTo(ChronoUnit.SECONDS));
+        String status = FAILED.formatted(countAttempts(findHeld().orElseThrow()), condition);
+        stage.requireInjected(stage.api.patch(id(), "/status", Json.parse(status)));
+        List.copyOf(heldPods).forEach(pod -> stage.api.delete(pod, "Background"));
+        stage.awaitRest(Stage.SETTLED);
+    }
+
+    private void failAndEdit(Edits edits) {
+        Edits.Edit edit = edits.findFirst(stage, usual, this::startsSuchAJob)
+                .orElseThrow(() -> new Trial.Impossible("no edit starts " + id() + " again"));
+        failForGood();
+        Supplier<Reaction> reaction = Reaction.record(stage);
+        edit.make().accept(stage);
+        stage.awaitRest(Stage.SETTLED);
+        judge.awaitNone(
+                stage,
+                () -> startsSuchAJob(reaction.get())
+                        ? Stream.empty()
+                        : Stream.of(
+                                new Violation(
+                                        id(),
+                                        id() + " has failed, and since then " + edit
+                                                + " starts no Job, so one failure stops all later work",
+                                        "count a Job with the condition Failed as finished, and apply the Job for the present spec")));
+    }
+
+    private boolean startsSuchAJob(Reaction reaction) {
+        return reaction.changes().stream()
+                .anyMatch(change -> change.id().isJob()
+                        && change.before() == null
+                        && listContainers(change).equals(listContainers(created.get(position))));
+    }
+
     private void fail() {
         Messages running = Messages.of(stage);
         JsonObject job = findHeld().orElseThrow();
-        long attempts = Json.number(BACKOFF_LIMIT, job, "spec", "backoffLimit") + 1;
-        String condition = CONDITION.formatted(stage.sim.scheduler().now().truncatedTo(ChronoUnit.SECONDS));
-        stage.requireInjected(stage.api.patch(id(), "/status", Json.parse(FAILED.formatted(attempts, condition))));
-        List.copyOf(heldPods).forEach(pod -> stage.api.delete(pod, "Background"));
-        stage.awaitRest(Stage.SETTLED);
+        Statuses afterOnePod = failOnePod();
+        failForGood();
         judge.awaitNone(stage, () -> hasRunAgain() ? Stream.empty() : checkReport(job, running));
+        if (!hasRunAgain()) {
+            stage.requireNo(judge.describeFirst(checkStatus(afterOnePod)));
+        }
         if (!hasRunAgain() && findHeld().isPresent()) {
             stage.beginDeletion(List.of(id()), "Background");
             awaitRecovery(id() + " has failed, and a user has deleted it after the cause had ended");
         } else {
             awaitRecovery(id() + " has failed for a cause that has ended");
         }
+    }
+
+    private Stream<Violation> checkStatus(Statuses afterOnePod) {
+        Optional<Violation> early = afterOnePod
+                .sharedWith(Statuses.of(stage))
+                .describeFirst()
+                .map(field -> new Violation(
+                        id(),
+                        id() + " counts as failed after its first failed pod, although it tries again: " + field,
+                        "decide by the Job's condition Failed, as Rollout.failed does, and not by its status.failed"));
+        return early
+                .or(() -> Statuses.findUnsteady(stage)
+                        .filter(any -> !hasRunAgain())
+                        .map(field -> new Violation(
+                                id(),
+                                "while " + id() + " has failed, a further reconcile changes the status: " + field,
+                                "compute the status from the Job. Count a failure once, for example by the Job's UID")))
+                .stream();
     }
 
     private Stream<Violation> checkReport(JsonObject job, Messages running) {

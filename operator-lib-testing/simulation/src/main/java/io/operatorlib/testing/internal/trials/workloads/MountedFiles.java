@@ -1,21 +1,21 @@
 package io.operatorlib.testing.internal.trials.workloads;
 
-import io.operatorlib.testing.internal.trials.Edits;
-import io.operatorlib.testing.internal.trials.Judge;
-import io.operatorlib.testing.internal.trials.PodTemplates;
-import io.operatorlib.testing.internal.trials.Reaction;
-import io.operatorlib.testing.internal.trials.Violation;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.Dependencies;
+import io.operatorlib.testing.internal.trials.Edits;
 import io.operatorlib.testing.internal.trials.History;
+import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
+import io.operatorlib.testing.internal.trials.PodTemplates;
+import io.operatorlib.testing.internal.trials.Reaction;
 import io.operatorlib.testing.internal.trials.RestartAdvice;
 import io.operatorlib.testing.internal.trials.SimilarValues;
 import io.operatorlib.testing.internal.trials.Stage;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class MountedFiles {
         return Stream.concat(ofEdits(edits, judge).stream(), renewals).toList();
     }
 
-    private static Optional<String> findMountedKey(Phase phase, Dependencies.Reference given) {
+    static Optional<String> findMountedKey(Phase phase, Dependencies.Reference given) {
         return Json.object(given.object(), "data").keySet().stream()
                 .filter(key -> !Json.flag(given.object(), "immutable")
                         && !SimilarValues.changeData(given.object(), key)
@@ -54,9 +54,7 @@ public final class MountedFiles {
         if (judge.isExempt(Violation.formatSubject(given.id()))) {
             return; // the made-up value may be nonsense for the operator
         }
-        var data = new JsonObject();
-        data.addProperty(key, SimilarValues.changeData(given.object(), key));
-        JsonObject patch = Json.with(new JsonObject(), "data", data);
+        JsonObject patch = given.toEdit(key);
         var edit = new Edits.Edit(
                 given.id().toString(), /* ofField= */ true, start, run -> run.api.patch(given.id(), "", patch));
         stage.playUntil(start);

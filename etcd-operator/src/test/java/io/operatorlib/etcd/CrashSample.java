@@ -1,8 +1,8 @@
 package io.operatorlib.etcd;
 
 import io.operatorlib.testing.FaultReport;
-import io.operatorlib.testing.internal.injection.Scenario;
 import io.operatorlib.testing.internal.injection.CrashPoints;
+import io.operatorlib.testing.internal.injection.Scenario;
 import testsupport.Samples;
 
 /**

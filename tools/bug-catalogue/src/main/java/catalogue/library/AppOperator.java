@@ -52,6 +52,9 @@ record AppOperator(Variant variant, int release) {
                 seen.childMeta("web"),
                 variant.has(Bug.SERVICE_SELECTS_ALL) ? Map.of("app", "web") : identity,
                 Map.of("http", 8080));
+        if (variant.has(Bug.NAME_TOO_LONG)) {
+            service.metadata(seen.childMeta("web")); // the builder would shorten the name
+        }
         var rollout = Rollout.of(seen, deployment(seen, identity));
         List<V1Deployment> stored = seen.owned(V1Deployment.class);
         Plan<Status> plan = variant.has(Bug.READY_TOO_EARLY)

@@ -145,7 +145,8 @@ class ReleasedExamplesIT {
         for (String test : WITH_UNUSABLE_NAMES) {
             Path file = tests.resolve("com/example/" + test + ".java");
             Files.writeString(
-                    file, Files.readString(file).replace(".given(", ".exempt(\"acceptedNames\", \"*\", \"known\").given("));
+                    file,
+                    Files.readString(file).replace(".given(", ".exempt(\"acceptedNames\", \"*\", \"known\").given("));
         }
         project.upgrade(readUpgradeCommands());
         return project;

@@ -3,8 +3,8 @@ package io.operatorlib.etcd.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.InstallManifestRbac;
-import io.operatorlib.testing.internal.injection.Scenario;
 import io.operatorlib.testing.internal.injection.MissedEvents;
+import io.operatorlib.testing.internal.injection.Scenario;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -38,7 +38,7 @@ class PostgresChecksTest {
                 .ignoreField("pods", "status.containerStatuses");
     }
 
-    /** The check crashPoints alone makes over 500 runs, which take a quarter of an hour of CPU time. */
+    /** The check crashPoints alone has 555 points, and takes several minutes. */
     @Slow
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     @TestFactory

@@ -2,7 +2,6 @@ package io.operatorlib.benchmarks;
 
 import com.google.common.collect.Table;
 import com.google.common.collect.TreeBasedTable;
-import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
@@ -13,10 +12,8 @@ import io.kubernetes.client.openapi.models.V1IngressBackend;
 import io.kubernetes.client.openapi.models.V1IngressRule;
 import io.kubernetes.client.openapi.models.V1IngressServiceBackend;
 import io.kubernetes.client.openapi.models.V1IngressSpec;
-import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
-import io.kubernetes.client.openapi.models.V1PodDisruptionBudgetSpec;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -113,7 +110,10 @@ public final class ChecksCost {
         var cluster = SimCluster.running(
                 sim,
                 ports -> Operator.named("shop")
-                        .crd(Crd.hub(SHOP))
+                        .crd(Crd.hub(SHOP)
+                                .rule(
+                                        "size(self.metadata.name) <= 55 && !self.metadata.name.contains('.')",
+                                        "Services are named after it"))
                         .controller(Controller.of(SHOP)
                                 .owns(V1ServiceAccount.class)
                                 .owns(V1Secret.class)
@@ -136,9 +136,6 @@ public final class ChecksCost {
         var config = new V1ConfigMap().metadata(seen.childMeta("config")).putDataItem("logLevel", spec.logLevel());
         var web = Rollout.of(
                 seen, Resources.deployment(seen.childMeta("web"), labels, spec.replicas(), describePod(seen, config)));
-        var budget = new V1PodDisruptionBudgetSpec()
-                .maxUnavailable(new IntOrString(1))
-                .selector(new V1LabelSelector().matchLabels(labels));
         var plan = Plan.of(new Status(web.complete()))
                 .condition(web.readyCondition())
                 .apply(new V1ServiceAccount().metadata(seen.childMeta("web")))
@@ -147,9 +144,7 @@ public final class ChecksCost {
                 .apply(config)
                 .apply(Resources.service(seen.childMeta("web"), labels, Map.of("http", PORT)))
                 .apply(web)
-                .apply(new V1PodDisruptionBudget()
-                        .metadata(seen.childMeta("web"))
-                        .spec(budget))
+                .apply(Resources.disruptionBudget(seen.childMeta("web"), labels, 1))
                 .apply(describeIngress(seen))
                 .apply(MONITOR, "front", new Monitor(spec.host()));
         if (spec.metrics()) {

@@ -72,7 +72,7 @@ final class ProxiedClient extends AbstractInvocationHandler {
                     ? new Carried(lost)
                     : new UncheckedIOException(lost);
         };
-        ports.noteArguments(Arrays.asList(arguments), !reads.contains(method.getName()));
+        ports.noteArguments(method, Arrays.asList(arguments), !reads.contains(method.getName()));
         try {
             Object result = reads.contains(method.getName())
                     ? ports.call(name, body, noReply)

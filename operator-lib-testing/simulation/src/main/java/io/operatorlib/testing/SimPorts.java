@@ -12,6 +12,7 @@ import io.operatorlib.testing.internal.kernel.Kernel;
 import io.operatorlib.testing.internal.kernel.ProcessRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,9 +139,9 @@ public final class SimPorts {
         return ProxiedClient.create(this, type, standIn, Set.of(reads));
     }
 
-    void noteArguments(List<?> arguments, boolean isWrite) {
+    void noteArguments(Method method, List<?> arguments, boolean isWrite) {
         if (process.isOperator() && kernel.external().followsCalls()) {
-            kernel.external().sent().add(arguments, isWrite);
+            kernel.external().sent().add(method, arguments, isWrite);
         }
     }
 

@@ -41,6 +41,7 @@ final class Forums {
         FAILURE_NOT_REPORTED,
         FAILURE_COUNTS_AS_END,
         FAILED_POD_IS_FAILURE,
+        SKIPS_JOB_AFTER_FAILED_POD,
         FAILURE_COUNTED_AGAIN,
         FAILED_JOB_STILL_RUNS,
         CREATES_JOB_ONCE,
@@ -131,13 +132,23 @@ final class Forums {
         if (failed && bug == Bug.FAILURE_REMEMBERED) {
             return report(false, job + " has failed").remember("failed", "yes");
         }
+        if (bug == Bug.SKIPS_JOB_AFTER_FAILED_POD && (failed || hasFailedPod(seen))) {
+            Plan<Status> skipped = report(true, "").remember("failed", "yes");
+            return seen.owned(V1Job.class).stream()
+                    .findFirst()
+                    .map(skipped::delete)
+                    .orElse(skipped);
+        }
         var server = new V1Pod()
                 .metadata(seen.childMeta("server"))
                 .spec(new V1PodSpec()
                         .addContainersItem(new V1Container().name("server").image("forum:1")));
         boolean serves = seen.owned(V1Pod.class).stream().anyMatch(Pods::isReady);
         var plan = Plan.of(new Status(false, countFailures(seen, job, bug), job.complete() && serves))
-                .condition(job.readyCondition())
+                .condition(
+                        countFailures(seen, job, bug) > 0
+                                ? Condition.ready(false, "RolloutFailed", job + " has failed")
+                                : job.readyCondition())
                 .runOnce("registered", "1", new Register())
                 .applyAndWait(job)
                 .apply(server)
@@ -173,10 +184,13 @@ final class Forums {
                     ? seen.status().map(Status::failures).orElse(0) + 1
                     : 1;
         }
-        boolean hasFailedPod = seen.owned(V1Job.class).stream()
+        return hasFailedPod(seen) && bug == Bug.FAILED_POD_IS_FAILURE ? 1 : 0;
+    }
+
+    private static boolean hasFailedPod(Observed<Spec, Status> seen) {
+        return seen.owned(V1Job.class).stream()
                 .flatMap(live -> Optional.ofNullable(live.getStatus()).map(V1JobStatus::getFailed).stream())
                 .anyMatch(pods -> pods > 0);
-        return hasFailedPod && bug == Bug.FAILED_POD_IS_FAILURE ? 1 : 0;
     }
 
     private static String chooseImage(Observed<Spec, Status> seen, Bug bug) {

@@ -26,6 +26,7 @@ class JobsAndReferencesTest {
             failedJobs        | FAILURE_NOT_REPORTED       | jobs/a-migration | has failed, and no condition and no Warning Event says so
             failedJobs        | FAILURE_COUNTS_AS_END      | jobs/a-migration | has Ready=True, although jobs.batch default/a-migration has failed
             failedJobs        | FAILED_POD_IS_FAILURE      | jobs/a-migration | counts as failed after its first failed pod
+            failedJobs        | SKIPS_JOB_AFTER_FAILED_POD | jobs/a-migration | after its first failed pod, and the operator does not create it again
             failedJobs        | FAILURE_COUNTED_AGAIN      | jobs/a-migration | a further reconcile changes the status
             failedJobs        | FAILED_JOB_STILL_RUNS      | jobs/a-migration | an edit of spec.version starts no Job
             deletedJobs       | CREATES_JOB_ONCE           | jobs/a-migration | does not create it again, so the resource waits for ever

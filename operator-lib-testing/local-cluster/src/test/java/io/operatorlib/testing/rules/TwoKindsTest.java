@@ -32,7 +32,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +53,7 @@ class TwoKindsTest {
 
     record UserSpec() {}
 
-    record Status(@Nullable String problem) {}
+    record Status(String problem) {}
 
     record Login(String password) {
         @Override
@@ -127,7 +126,7 @@ class TwoKindsTest {
                                     Map.of("server", seen.meta().name()),
                                     1,
                                     pod));
-                    return Plan.of(new Status(null)).apply(web).condition(web.readyCondition());
+                    return Plan.of(new Status("none")).apply(web).condition(web.readyCondition());
                 });
     }
 
@@ -160,13 +159,13 @@ class TwoKindsTest {
     private static Plan<Status> reconcileUser(Observed<UserSpec, Status> seen, Bug bug) {
         if (seen.watched(V1Secret.class).isEmpty()
                 || (seen.watched(SERVER).isEmpty() && bug != Bug.TAKES_SERVER_FOR_GRANTED)) {
-            return Plan.of(new Status(seen.watched(V1Secret.class).isEmpty() ? "no Secret" : null))
+            return Plan.of(new Status(seen.watched(V1Secret.class).isEmpty() ? "no Secret" : "none"))
                     .condition(Condition.ready(false, "Missing", "it needs the Secret login and the Server a"));
         }
         String server = seen.watched(SERVER).get(0).metadata().getName();
         String version = bug == Bug.SENDS_PASSWORD_ONCE ? "1" : Resources.contentHash(seen.watched(V1Secret.class));
         String problem =
-                bug == Bug.KEEPS_PROBLEM ? seen.status().map(Status::problem).orElse(null) : null;
+                bug == Bug.KEEPS_PROBLEM ? seen.status().map(Status::problem).orElse("none") : "none";
         return Plan.of(new Status(problem))
                 .runOnce("user", version, new PutUser())
                 .condition(Condition.ready(true, "Created", "on " + server));
@@ -209,9 +208,11 @@ class TwoKindsTest {
         assertThatThrownBy(() -> Shops.run("sentSecrets", scenario(Bug.SENDS_PASSWORD_ONCE)))
                 .hasMessageContainingAll(
                         "the key password of secrets default/login has a new value, and no external call sends it",
-                        "scenario.exempt(\"sentSecrets\", \"secrets/login\", reason)");
+                        "scenario.exempt(\"sentSecrets\", \"secrets/login/password\", reason)");
 
-        Shops.run("sentSecrets", scenario(Bug.SENDS_PASSWORD_ONCE).exempt("sentSecrets", "secrets/login", "intended"));
+        Shops.run(
+                "sentSecrets",
+                scenario(Bug.SENDS_PASSWORD_ONCE).exempt("sentSecrets", "secrets/login/password", "intended"));
     }
 
     @Test

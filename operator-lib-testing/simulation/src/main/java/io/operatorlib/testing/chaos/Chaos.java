@@ -4,6 +4,7 @@ import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.chaos.FaultFreeRuns.Timing;
+import io.operatorlib.testing.internal.Counts;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.cores.ParallelRuns;
@@ -283,7 +284,7 @@ public final class Chaos {
                 .map(List::of)
                 .orElseGet(schedules);
         int every = check.scenario().wholeLife().isPresent()
-                ? Integer.getInteger(InjectionRuns.EVERY, settings.every())
+                ? Counts.read(InjectionRuns.EVERY).orElse(settings.every())
                 : settings.every();
         var runs = IntStream.range(0, all.size())
                 .filter(i -> i % every == 0)

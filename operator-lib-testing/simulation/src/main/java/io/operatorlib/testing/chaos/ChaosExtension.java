@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import io.operatorlib.testing.internal.Counts;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -16,7 +17,7 @@ final class ChaosExtension implements ParameterResolver {
     @Override
     public Chaos resolveParameter(ParameterContext parameter, ExtensionContext context) {
         var test = context.getRequiredTestMethod().getAnnotation(ChaosTest.class);
-        return Chaos.of(Integer.getInteger(Chaos.SEEDS, test.seeds()))
+        return Chaos.of(Counts.read(Chaos.SEEDS).orElse(test.seeds()))
                 .faults(test.faults())
                 .edits(test.edits())
                 .over(Duration.ofMinutes(test.minutes()))

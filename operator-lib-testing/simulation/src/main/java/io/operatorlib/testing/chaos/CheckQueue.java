@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import com.google.common.base.Suppliers;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.Scheduler;
+import io.operatorlib.testing.internal.Counts;
 import io.operatorlib.testing.internal.cores.Cores;
 import io.operatorlib.testing.internal.cores.RunningCheck;
 import java.time.Duration;
@@ -43,7 +44,6 @@ final class CheckQueue {
     /** Whether a test waits for its result, and further checks may begin meanwhile. */
     private volatile boolean looksAhead;
 
-    /** The time of the budget begins now. */
     CheckQueue(String testClass, String scenario, int processors, Optional<Duration> budget) {
         this.testClass = testClass;
         this.scenario = scenario;
@@ -53,12 +53,7 @@ final class CheckQueue {
 
     /** The budget in {@link #SECONDS}. */
     static Optional<Duration> readBudget() {
-        String seconds = System.getProperty(SECONDS, "");
-        if (!seconds.matches("([1-9]\\d{0,8})?")) {
-            throw new IllegalArgumentException(
-                    "-D" + SECONDS + "=" + seconds + ": write a positive whole number, such as 30");
-        }
-        return seconds.isEmpty() ? Optional.empty() : Optional.of(Duration.ofSeconds(Long.parseLong(seconds)));
+        return Counts.read(SECONDS).map(Duration::ofSeconds);
     }
 
     /** A test for each of these checks that applies. */

@@ -278,11 +278,11 @@ final class CheckSuite<W> {
     private Prepared prepareOutages() {
         Dependencies used = life.survey().dependencies();
         int writes = life.deletion().countExternalWrites();
-        if (!used.asksExternal()
-                && (used.polls() || (writes == 0 && life.deletion().hasActions()))) {
+        boolean pollsBypass = used.polls() && !used.asksExternal();
+        if (pollsBypass || (writes == 0 && life.deletion().hasActions())) {
             throw describeUnproven(
                     CheckName.OUTAGES,
-                    "the operator's " + (used.polls() ? "polls" : "actions")
+                    "the operator's " + (pollsBypass ? "polls" : "actions")
                             + " make no call through SimPorts, so no check sees its external system"
                             + "\n  advice: in the stand-in of that system, wrap each read in SimPorts.call, and each change in SimPorts.effect");
         }
@@ -361,9 +361,16 @@ final class CheckSuite<W> {
         });
     }
 
-    private static String summarize(FaultReport report) {
+    private String summarize(FaultReport report) {
         if (report.orThrow().injected() == 0) {
             skipIfOutOfTime();
+            String replay = System.getProperty(InjectionRuns.REPLAY, "");
+            if (replay.startsWith(scenario.name() + "/") && replay.contains(":")) {
+                throw new IllegalArgumentException(
+                        "-D" + InjectionRuns.REPLAY + "=" + replay + " names no point of this scenario, which has "
+                                + report.moments().size() + " " + report.what()
+                                + ". Take the option from a report of the present code");
+            }
         }
         return report.injected() + " faults at " + report.moments().size() + " " + report.what();
     }

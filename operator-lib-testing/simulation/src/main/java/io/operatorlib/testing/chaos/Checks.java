@@ -1,5 +1,6 @@
 package io.operatorlib.testing.chaos;
 
+import io.operatorlib.testing.internal.Counts;
 import io.operatorlib.testing.internal.ReplayCommand;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class Checks {
      * @throws ChaosFailure if the scenario fails without any fault
      */
     public static Stream<DynamicTest> tests(ChaosScenario<?> scenario) {
-        return tests(scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, SEEDS)));
+        return tests(scenario, Chaos.of(Counts.read(Chaos.SEEDS).orElse(SEEDS)));
     }
 
     /** The same with other settings, such as {@code Chaos.of(5).every(4)} for five random runs and a quarter of the others. */
@@ -63,8 +64,9 @@ public final class Checks {
         suite.listUnvalidated()
                 .forEach(resource -> LOG.info("not validated scenario={} resource={}", scenario, resource));
         Optional<CheckName> replayed = CheckName.findReplayed(scenario.name());
-        return replayed.isPresent() || selected.isEmpty()
-                ? queue.tests(replayed.map(List::of).orElse(List.of(CheckName.values())), suite::prepare)
-                : queue.tests(selected, suite::prepareSelected);
+        List<CheckName> named = replayed.map(List::of).orElse(selected);
+        return named.isEmpty()
+                ? queue.tests(List.of(CheckName.values()), suite::prepare)
+                : queue.tests(named, suite::prepareSelected);
     }
 }

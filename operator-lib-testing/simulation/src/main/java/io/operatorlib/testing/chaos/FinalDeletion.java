@@ -7,6 +7,7 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
+import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.trials.RetainedClaims;
 import io.operatorlib.testing.internal.trials.Stage;
@@ -62,7 +63,7 @@ final class FinalDeletion<W> {
         return findUsual(List.of()).cleanup().externalWrites() > 0;
     }
 
-    /** Whether the operator runs an external action at any time, also if only its cleanup does. */
+    /** Whether the operator runs an external action at any time, also if only its cleanup does. One that only reads through {@code SimPorts} does not count. */
     boolean hasActions() {
         return findUsual(scenario.editNames()).acts();
     }
@@ -213,7 +214,8 @@ final class FinalDeletion<W> {
         ExternalView left = readExternal(sim);
         left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.identify())));
         left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.identify())));
-        boolean acts = !SimInternals.journal(sim).actions().isEmpty();
+        Journal journal = SimInternals.journal(sim);
+        boolean acts = !(external.wasAsked() ? journal.listCalls() : journal.actions()).isEmpty();
         return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes(), acts, cleanup);
     }
 }

@@ -10,6 +10,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.internal.Counts;
 import io.operatorlib.testing.internal.MutedLogs;
 import io.operatorlib.testing.internal.UnreadReportsExtension;
 import java.io.IOException;
@@ -80,7 +81,7 @@ public abstract class OperatorContract<W> {
 
     /** The settings of the tests with faults and neighbours. {@link Chaos#SEEDS} overrides the number of seeds. */
     protected Chaos chaos() {
-        return Chaos.of(Integer.getInteger(Chaos.SEEDS, 10));
+        return Chaos.of(Counts.read(Chaos.SEEDS).orElse(10));
     }
 
     @Test

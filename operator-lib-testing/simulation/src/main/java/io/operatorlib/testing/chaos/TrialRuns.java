@@ -3,6 +3,7 @@ package io.operatorlib.testing.chaos;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimulationFailure;
+import io.operatorlib.testing.internal.Counts;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.OperatorErrors;
 import io.operatorlib.testing.internal.ReplayCommand;
@@ -68,7 +69,7 @@ final class TrialRuns<W> {
                 .afterFixture((sim, cluster) -> cluster.collectGarbage());
         this.reference =
                 scenario.wholeLife().map(WholeLife::referenceOfTrials).orElseGet(() -> createReference(this.scenario));
-        this.every = Integer.getInteger(InjectionRuns.EVERY, every);
+        this.every = Counts.read(InjectionRuns.EVERY).orElse(every);
         this.folder = folder;
     }
 

@@ -78,4 +78,27 @@ class FalseGreenTest {
                         "in specEdits: the reconciler of App default/a threw java.lang.NullPointerException",
                         "the schema accepts a new resource with {\"backup\":null}");
     }
+
+    @Test
+    void anActionThatBypassesTheSimulationFailsAlthoughThePollDoesNot() {
+        var scenario = ChaosScenario.ofFixture(
+                        "app",
+                        sim -> SimCluster.running(
+                                sim,
+                                ports -> Operator.named("apps")
+                                        .crd(Crd.hub(APP))
+                                        .controller(Controller.of(APP)
+                                                .polls(
+                                                        Backup.class,
+                                                        Duration.ofMinutes(5),
+                                                        any -> ports.call("get", () -> new Backup("daily")))
+                                                .handles(Remove.class, (action, seen, context) -> {})
+                                                .reconcile(any -> Plan.of(new Status(true))
+                                                        .runOnce("removed", "1", new Remove())))),
+                        cluster -> cluster)
+                .given(APP, "a", new Spec(null));
+
+        assertThatThrownBy(() -> run("outages", scenario))
+                .hasMessageContaining("actions make no call through SimPorts");
+    }
 }

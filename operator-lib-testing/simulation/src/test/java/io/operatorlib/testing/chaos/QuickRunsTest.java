@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.testing.chaos.Topics.Bug;
+import io.operatorlib.testing.internal.injection.InjectionRuns;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ class QuickRunsTest {
     void clearProperties() {
         System.clearProperty(CheckName.SELECTED);
         System.clearProperty(CheckQueue.SECONDS);
+        System.clearProperty(InjectionRuns.REPLAY);
     }
 
     @Test
@@ -68,5 +70,24 @@ class QuickRunsTest {
                 .allSatisfy(test -> assertThatThrownBy(test.getExecutable()::execute)
                         .isInstanceOf(TestAbortedException.class)
                         .hasMessageContaining("the budget was spent"));
+    }
+
+    @Test
+    void theReplayOfAPointThatDoesNotExistFails() {
+        System.setProperty(InjectionRuns.REPLAY, scenario.name() + "/1/999:AFTER");
+
+        assertThatThrownBy(() -> ChecksTest.run("crashPoints", scenario))
+                .hasMessageContaining("names no point of this scenario");
+    }
+
+    @Test
+    void aMistypedNumberOfSeedsIsRefused() {
+        String seeds = System.getProperty(Chaos.SEEDS, "");
+        System.setProperty(Chaos.SEEDS, "ten");
+        try {
+            assertThatThrownBy(() -> Checks.tests(scenario)).hasMessageContaining("write a positive whole number");
+        } finally {
+            System.setProperty(Chaos.SEEDS, seeds);
+        }
     }
 }

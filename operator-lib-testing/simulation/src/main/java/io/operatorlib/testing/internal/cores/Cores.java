@@ -1,5 +1,6 @@
 package io.operatorlib.testing.internal.cores;
 
+import com.google.common.base.Suppliers;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The one queue in which the runs of all checks of a scenario wait for a processor. A thread computes only during its {@link Turn}.
@@ -30,13 +32,13 @@ public final class Cores {
     private final Optional<Duration> budget;
     private final BooleanSupplier beginCheck;
     private final Comparator<Turn> priority;
-    private final long began = scheduler.nanoTime();
+    private final Supplier<Long> firstRunAt = Suppliers.memoize(scheduler::nanoTime);
     private final List<Turn> waiting = new ArrayList<>();
     private int idle;
     private int shares;
 
     /**
-     * @param budget the real time from now after which no further run begins
+     * @param budget the real time from the first run after which no further run begins
      * @param beginCheck requests a turn for a further check and returns true, if there is one. It must not wait
      */
     public Cores(int count, Optional<Duration> budget, BooleanSupplier beginCheck) {
@@ -100,6 +102,7 @@ public final class Cores {
 
         /** Whether a further run may begin. If not, it counts as left out. */
         boolean admitRun() {
+            long began = firstRunAt.get();
             boolean spent = budget.filter(time -> scheduler.nanoTime() - began >= time.toNanos())
                     .isPresent();
             synchronized (Cores.this) {

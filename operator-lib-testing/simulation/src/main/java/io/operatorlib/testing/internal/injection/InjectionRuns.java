@@ -7,6 +7,7 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.BlindSpot;
+import io.operatorlib.testing.internal.Counts;
 import io.operatorlib.testing.internal.CrashPair;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
@@ -142,8 +143,9 @@ public final class InjectionRuns {
         replayed()
                 .ifPresentOrElse(
                         wanted -> points.removeIf(point -> !selects(wanted, point)),
-                        () -> points.removeIf(point ->
-                                (point.number() - moments.before() - 1) % Integer.getInteger(EVERY, every) != 0));
+                        () -> points.removeIf(point -> (point.number() - moments.before() - 1)
+                                        % Counts.read(EVERY).orElse(every)
+                                != 0));
         if (points.size() > most) {
             int count = points.size() / ways;
             points.retainAll(IntStream.range(0, most)

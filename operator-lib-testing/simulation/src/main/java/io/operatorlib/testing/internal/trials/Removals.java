@@ -33,6 +33,11 @@ public final class Removals {
         return readReplicas(phase.children().getOrDefault(set, new JsonObject()));
     }
 
+    /** The ordinal of the first pod of a StatefulSet. */
+    public static long readFirstOrdinal(Phase phase, ObjectKey set) {
+        return Json.number(0, phase.children().getOrDefault(set, new JsonObject()), "spec", "ordinals", "start");
+    }
+
     public static long readReplicas(JsonObject set) {
         return Json.number(0, set, "spec", "replicas");
     }

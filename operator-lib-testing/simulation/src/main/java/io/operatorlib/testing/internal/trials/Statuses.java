@@ -35,9 +35,9 @@ public record Statuses(Map<Field, Value> fields) {
                 Maps.filterEntries(fields, field -> !earlier.fields.entrySet().contains(field)));
     }
 
-    /** The fields that another moment does not have at all. */
-    public Statuses lackingIn(Statuses other) {
-        return new Statuses(Maps.filterKeys(fields, field -> !other.fields.containsKey(field)));
+    /** The fields that are no counters. */
+    public Statuses withoutNumbers() {
+        return new Statuses(Maps.filterValues(fields, value -> !value.original().matches("-?[0-9]+")));
     }
 
     /** The fields that have the same value at another moment. */

@@ -33,7 +33,8 @@ public final class References {
                 stage.setUp();
                 Statuses before = Statuses.of(stage);
                 remove(stage, one);
-                Statuses reported = createAfterPause(stage, one, usual).lackingIn(before);
+                Statuses reported =
+                        createAfterPause(stage, one, usual).since(before).withoutNumbers();
                 if (reported.sharedWith(Statuses.of(stage)).describeFirst().isPresent()) {
                     stage.awaitNoProblem(
                             () -> reported.sharedWith(Statuses.of(stage))
@@ -41,7 +42,7 @@ public final class References {
                                     .map(
                                             field -> "the status still has what it got while " + one.id()
                                                     + " was missing: " + field
-                                                    + "\nadvice: compute the whole status anew in each reconcile. If the field records the past, declare it with ChaosScenario.ignoreField"));
+                                                    + "\nadvice: compute the whole status anew in each reconcile. If the field records the past, declare ChaosScenario.ignoreField with its resource and its path"));
                 }
             }));
         }

@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal.trials.external;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.History;
 import io.operatorlib.testing.internal.trials.Judge;
+import io.operatorlib.testing.internal.trials.ObjectKey;
 import io.operatorlib.testing.internal.trials.Phase;
 import io.operatorlib.testing.internal.trials.Removals;
 import io.operatorlib.testing.internal.trials.Stage;
@@ -13,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * An operation that waits for an external system must not give up, however long that system is down.
@@ -30,7 +31,6 @@ public final class LongOutages {
 
     private final Stage stage;
     private final Judge judge;
-    private boolean gaveUp;
 
     private LongOutages(Stage stage, Judge judge) {
         this.stage = stage;
@@ -58,12 +58,11 @@ public final class LongOutages {
         return trials;
     }
 
+    /** A member, a claim or a finalizer that the operator has removed, that long after the operation began. */
+    private record Removal(ObjectKey id, String what, Duration after) {}
+
     private void edit(Phase before, Phase after) {
-        stage.playUntil(before);
-        stage.external().failAllFor(OUTAGE);
-        stage.scenario.edit(after.lastEdit());
-        awaitEndOfOutage();
-        if (!gaveUp) {
+        if (!givesUp(before, run -> run.scenario.edit(after.lastEdit()))) {
             stage.scenario.finish();
             if (after.edits().stream().noneMatch(stage.scenario::isDestructive)) {
                 stage.scenario.compare();
@@ -72,40 +71,62 @@ public final class LongOutages {
     }
 
     private void delete(Phase start) {
-        stage.playUntil(start);
-        stage.external().failAllFor(OUTAGE);
-        stage.leaveScenario();
-        stage.beginDeletion(stage.history.resources(), "Background");
-        awaitEndOfOutage();
+        boolean gaveUp = givesUp(start, run -> {
+            run.leaveScenario();
+            run.beginDeletion(run.history.resources(), "Background");
+        });
         if (!gaveUp) {
             stage.scenario.deleteResources(any -> false);
         }
     }
 
-    private void awaitEndOfOutage() {
-        Duration begin = stage.sim.elapsed();
-        stage.history.listen(change -> {
-            Duration waited = stage.sim.elapsed().minus(begin);
-            if (waited.compareTo(AT_ONCE) > 0
-                    && !stage.external().untilAvailable().isZero()
-                    && stage.external().hasRefused()) {
-                Removals.describe(change).or(() -> describeRelease(change)).ifPresent(removal -> {
-                    gaveUp = true;
-                    judge.describeFirst(
-                                    Stream.of(
-                                            new Violation(
-                                                    change.id(),
-                                                    "the operator gives up after " + waited.toSeconds()
-                                                            + " s of an outage, and " + removal
-                                                            + ", although its external calls still fail",
-                                                    "wait without a time limit, and report in a condition what the operation waits for")))
-                            .ifPresent(stage::violated);
-                });
-            }
-        });
+    /** Plays an operation during an outage. If the operator gives up, the run fails unless that is exempt. */
+    private boolean givesUp(Phase start, Consumer<Stage> operation) {
+        stage.playUntil(start);
+        stage.external().failAllFor(OUTAGE);
+        List<Removal> removals = recordRemovals(stage);
+        operation.accept(stage);
         stage.sim.pass(stage.external().untilAvailable());
+        List<Removal> late = removals.stream()
+                .filter(removal -> stage.external().hasRefused()
+                        && removal.after.compareTo(AT_ONCE) > 0
+                        && removal.after.compareTo(OUTAGE) < 0
+                        && !isJustAsLateWithoutOutage(removal, start, operation))
+                .toList();
+        stage.requireNo(judge.describeFirst(late.stream()
+                .map(removal -> new Violation(
+                        removal.id,
+                        "the operator gives up after " + removal.after.toSeconds() + " s of an outage, and "
+                                + removal.what + ", although its external calls still fail",
+                        "wait without a time limit, and report in a condition what the operation waits for"))));
         // a back-off has grown to its limit by now
         stage.sim.pass(stage.external().untilPolledAgain().plus(stage.scenario.convergence()));
+        return !late.isEmpty();
+    }
+
+    /** An operator may pace its work by the clock, such as one member a minute. */
+    private boolean isJustAsLateWithoutOutage(Removal removal, Phase start, Consumer<Stage> operation) {
+        return stage.scenario
+                .inAnotherRun(other -> {
+                    other.playUntil(start);
+                    List<Removal> usual = recordRemovals(other);
+                    operation.accept(other);
+                    other.sim.pass(other.scenario.convergence());
+                    return usual.stream()
+                            .anyMatch(one -> one.what.equals(removal.what)
+                                    && one.after.minus(removal.after).abs().compareTo(AT_ONCE) <= 0);
+                })
+                .orElse(false);
+    }
+
+    private static List<Removal> recordRemovals(Stage run) {
+        var removals = new ArrayList<Removal>();
+        Duration begin = run.sim.elapsed();
+        run.history.listen(change -> Removals.describe(change)
+                .or(() -> describeRelease(change))
+                .ifPresent(what -> removals.add(
+                        new Removal(change.id(), what, run.sim.elapsed().minus(begin)))));
+        return removals;
     }
 
     private static Optional<String> describeRelease(History.Change change) {

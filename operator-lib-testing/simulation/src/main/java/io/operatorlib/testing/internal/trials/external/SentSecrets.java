@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * A value of a user's Secret that the operator has sent to an external system must be sent again when it changes. Such a system seldom shows a
  * password, so no comparison of its answers can tell that it still has the old one.
  *
- * <p><b>Limits.</b> Only the arguments of {@code SimPorts.proxy} are known. A value that is in every write is the operator's own
+ * <p><b>Limits.</b> Only the arguments of {@code SimPorts.proxy} are known. A value that is in every call to a client is the operator's own
  * login, and is not judged.
  */
 public final class SentSecrets {
@@ -44,7 +45,9 @@ public final class SentSecrets {
             if (one.id().isSecret() && !Json.flag(one.object(), "immutable")) {
                 for (String key : Json.object(one.object(), "data").keySet()) {
                     String value = decode(Json.text(one.object(), "data", key));
-                    if (survey.dependencies().sentBySetup().contains(value)) {
+                    if (survey.dependencies().sentBySetup().contains(value)
+                            && !decode(SimilarValues.changeData(one.object(), key))
+                                    .equals(value)) {
                         trials.add(new Trial(
                                 "the key " + key + " of " + one.id() + " is edited",
                                 stage -> new SentSecrets(start, one, key).play(stage, judge)));
@@ -60,26 +63,31 @@ public final class SentSecrets {
     }
 
     private void play(Stage stage, Judge judge) {
-        if (judge.isExempt(Violation.formatSubject(secret.id()))) {
+        String subject = Violation.formatSubject(secret.id()) + "/" + key;
+        if (judge.isExempt(subject)) {
             return; // the made-up value may be nonsense for the operator
         }
         String value = decode(SimilarValues.changeData(secret.object(), key));
         stage.setUp();
         stage.leaveScenario();
         Supplier<Reaction> reaction = Reaction.record(stage);
+        int calls = stage.external().sent().size();
+        BooleanSupplier isUsed =
+                () -> reaction.get().isReported() || stage.external().sent().hasAfter(calls, value);
         edit(stage);
         stage.awaitRest(Stage.SETTLED);
-        if (!isUsed(stage, reaction.get(), value) && isSentAtFreshStart(stage, value)) {
+        if (!isUsed.getAsBoolean() && isSentAtFreshStart(stage, value)) {
             judge.awaitNone(
                     stage,
-                    () -> isUsed(stage, reaction.get(), value)
+                    () -> isUsed.getAsBoolean()
                             ? Stream.empty()
-                            : Stream.of(new Violation(
-                                    secret.id(),
-                                    "the key " + key + " of " + secret.id()
-                                            + " has a new value, and no external call sends it, so the former value stays valid",
-                                    "send the value whenever it changes, as Plan.applyWithPassword does by ExternalClient.setPassword."
-                                            + " Do not decide by a listing, which has no password")));
+                            : Stream.of(
+                                    new Violation(
+                                            subject,
+                                            "the key " + key + " of " + secret.id()
+                                                    + " has a new value, and no external call sends it, so the former value stays valid",
+                                            "send the value whenever it changes, as Plan.applyWithPassword does by ExternalClient.setPassword."
+                                                    + " Do not decide by a listing, which has no password. Exempt a value that is the operator's own login")));
         }
     }
 
@@ -87,16 +95,12 @@ public final class SentSecrets {
         stage.api.patch(secret.id(), "", secret.toEdit(key));
     }
 
-    private static boolean isUsed(Stage stage, Reaction reaction, String value) {
-        return reaction.isReported() || stage.external().sent().has(value);
-    }
-
     /** A short value can be an argument by chance. */
     private boolean isSentAtFreshStart(Stage stage, String value) {
         return stage.scenario
                 .inAnotherRun(other -> {
                     other.startFresh(start, this::edit);
-                    return other.external().sent().has(value);
+                    return other.external().sent().hasAfter(0, value);
                 })
                 .orElse(false);
     }

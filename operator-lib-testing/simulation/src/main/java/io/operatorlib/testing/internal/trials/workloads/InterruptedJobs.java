@@ -218,21 +218,19 @@ public final class InterruptedJobs {
         awaitRecovery(id() + " was deleted while it ran");
     }
 
-    /** Fails the Job's pod if the Job then tries again, and returns what that has changed in the statuses. */
-    private Statuses failOnePod() {
-        Statuses running = Statuses.of(stage);
+    /** Fails the Job's pod if the Job then tries again. */
+    private void failOnePod() {
         if (countAttempts(findHeld().orElseThrow()) > 1) {
             stage.api.patch(heldPods.get(0), "/status", Json.parse("{\"status\": {\"phase\": \"Failed\"}}"));
             stage.sim.pass(RETRY);
-            if (!isRunning()) {
+            if (findHeld().isPresent() && !isRunning()) {
                 throw new Trial.Impossible(id() + " ends with its first failed pod");
             }
         }
-        return Statuses.of(stage).since(running);
     }
 
     private static long countAttempts(JsonObject job) {
-        return Json.number(BACKOFF_LIMIT, job, "spec", "backoffLimit") + 1;
+        return Math.min(Json.number(BACKOFF_LIMIT, job, "spec", "backoffLimit") + 1, Integer.MAX_VALUE);
     }
 
     private void failForGood() {
@@ -272,11 +270,17 @@ public final class InterruptedJobs {
     private void fail() {
         Messages running = Messages.of(stage);
         JsonObject job = findHeld().orElseThrow();
-        Statuses afterOnePod = failOnePod();
+        Statuses before = Statuses.of(stage);
+        failOnePod();
+        if (findHeld().isEmpty()) {
+            awaitRecovery(id() + " was deleted by the operator after its first failed pod");
+            return;
+        }
+        Statuses afterOnePod = Statuses.of(stage);
         failForGood();
         judge.awaitNone(stage, () -> hasRunAgain() ? Stream.empty() : checkReport(job, running));
         if (!hasRunAgain()) {
-            stage.requireNo(judge.describeFirst(checkStatus(afterOnePod)));
+            stage.requireNo(judge.describeFirst(checkStatus(before, afterOnePod)));
         }
         if (!hasRunAgain() && findHeld().isPresent()) {
             stage.beginDeletion(List.of(id()), "Background");
@@ -286,10 +290,11 @@ public final class InterruptedJobs {
         }
     }
 
-    private Stream<Violation> checkStatus(Statuses afterOnePod) {
+    private Stream<Violation> checkStatus(Statuses before, Statuses afterOnePod) {
         Optional<Violation> early = afterOnePod
-                .sharedWith(Statuses.of(stage))
+                .since(before)
                 .describeFirst()
+                .filter(any -> afterOnePod.equals(Statuses.of(stage)))
                 .map(field -> new Violation(
                         id(),
                         id() + " counts as failed after its first failed pod, although it tries again: " + field,

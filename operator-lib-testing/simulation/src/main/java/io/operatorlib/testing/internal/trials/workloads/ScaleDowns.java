@@ -73,7 +73,7 @@ public final class ScaleDowns {
         if (first.isEmpty()) {
             return;
         }
-        judge.awaitNone(stage, () -> findClaims(Removals.readReplicas(small, set), Removals.readReplicas(large, set)));
+        judge.awaitNone(stage, () -> findClaims(findEnd(small), findEnd(large)));
         Optional<Work> second = resize(large).flatMap(any -> resize(small));
         stage.requireNo(
                 judge.describeFirst(
@@ -85,6 +85,11 @@ public final class ScaleDowns {
                                                 "the second scale-down of " + set + " omits the call \"" + call
                                                         + "\", so a record of the first one counts for the new member",
                                                 "ask the application whether the member has left, or forget the record when the member returns"))));
+    }
+
+    /** The first ordinal that has no pod. */
+    private long findEnd(Phase phase) {
+        return Removals.readFirstOrdinal(phase, set) + Removals.readReplicas(phase, set);
     }
 
     /** The work of a resize; empty if it is refused or declined. */

@@ -40,6 +40,7 @@ public final class UnreadyPods {
     private final ObjectKey pod;
     private boolean unready = true;
     private Optional<String> removal = Optional.empty();
+    private final List<String> removalsOfNeeded = new ArrayList<>();
 
     private UnreadyPods(Stage stage, Judge judge, Phase before, Phase after, ObjectKey set) {
         this.stage = stage;
@@ -67,7 +68,10 @@ public final class UnreadyPods {
     }
 
     private static ObjectKey findLastPod(Phase phase, ObjectKey set) {
-        return new ObjectKey("pods", set.namespace(), set.name() + "-" + (Removals.readReplicas(phase, set) - 1));
+        return new ObjectKey(
+                "pods",
+                set.namespace(),
+                set.name() + "-" + (Removals.readFirstOrdinal(phase, set) + Removals.readReplicas(phase, set) - 1));
     }
 
     private void play() {
@@ -83,6 +87,10 @@ public final class UnreadyPods {
         if (removal.isPresent() && judge.isExempt(Violation.formatSubject(set))) {
             return;
         }
+        stage.requireNo(removalsOfNeeded.stream()
+                .filter(what -> !isUsual(what))
+                .findFirst()
+                .flatMap(what -> accuse(what + ", although the spec still needs that member")));
         // both the pod's status and the operator's calls are repeated after a back-off
         stage.sim.pass(stage.scenario.convergence());
         Optional<String> omitted =
@@ -96,6 +104,20 @@ public final class UnreadyPods {
         }
     }
 
+    /** Whether the undisturbed edit makes a removal too, as when the servers stop for a migration. */
+    private boolean isUsual(String what) {
+        return stage.scenario
+                .inAnotherRun(other -> {
+                    other.playUntil(before);
+                    var removals = new ArrayList<String>();
+                    other.history.listen(change -> Removals.describe(change).ifPresent(removals::add));
+                    other.scenario.edit(after.lastEdit());
+                    other.sim.pass(other.scenario.convergence());
+                    return removals.contains(what);
+                })
+                .orElse(false);
+    }
+
     /** A successor of the pod has its name, and stays unready too. */
     private boolean allows(JsonObject written) {
         return !unready || !Json.key(written).name().equals(pod.name()) || !SimCluster.holds(written, "Ready");
@@ -106,7 +128,7 @@ public final class UnreadyPods {
             Removals.describe(change).ifPresent(what -> {
                 removal = removal.or(() -> Optional.of(what));
                 if (isKeptByEdit(change)) {
-                    accuse(what + ", although the spec still needs that member").ifPresent(stage::violated);
+                    removalsOfNeeded.add(what);
                 }
             });
         }

@@ -120,6 +120,7 @@ class ChecksTest {
                         "immutableFields",
                         "lostStatus",
                         "missingReferences",
+                        "acceptedNames",
                         "longOutages",
                         "lateReferences",
                         "deletedReferences",

@@ -33,7 +33,7 @@ public final class MissingReferences {
         Phase usual = survey.phases().get(0);
         for (Dependencies.Reference one : survey.dependencies().references()) {
             trials.add(new Trial(one.id() + " is not created", stage -> {
-                References.removeAtFirst(stage, one);
+                References.removeAtFirst(stage, one.id());
                 await(stage, one.id(), usual, judge);
             }));
             trials.add(new Trial(one.id() + " is deleted after the setup", stage -> {

@@ -11,7 +11,6 @@ import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** The objects that resources refer to, such as a Secret with credentials. Users create and delete objects in any order. */
 public final class References {
@@ -26,7 +25,7 @@ public final class References {
         Phase usual = survey.phases().get(0);
         for (Dependencies.Reference one : survey.dependencies().references()) {
             trials.add(new Trial(one.id() + " is created after the resources", stage -> {
-                removeAtFirst(stage, one);
+                removeAtFirst(stage, one.id());
                 createAfterPause(stage, one, usual);
             }));
             trials.add(new Trial(one.id() + " is deleted, and created again", stage -> {
@@ -49,12 +48,12 @@ public final class References {
         if (survey.resources().size() > 1) {
             survey.resources()
                     .forEach(id -> trials.add(new Trial(id + " is created after the other resources", stage -> {
-                        var resource = new Dependencies.Reference(
-                                id,
-                                stage.api.path(id),
-                                Objects.requireNonNull(usual.resources().get(id)));
-                        removeAtFirst(stage, resource);
-                        createAfterPause(stage, resource, usual);
+                        removeAtFirst(stage, id);
+                        // as the user wrote it, without what the operator has noted on it
+                        createAfterPause(
+                                stage,
+                                new Dependencies.Reference(id, stage.api.path(id), stage.history.firstVersion(id)),
+                                usual);
                     })));
         }
         return trials;
@@ -72,13 +71,13 @@ public final class References {
     }
 
     /** Lets the operator see the setup without a referenced object. */
-    public static void removeAtFirst(Stage stage, Dependencies.Reference reference) {
+    public static void removeAtFirst(Stage stage, ObjectKey id) {
         stage.leaveScenario();
         stage.sim.pass(Stage.STARTUP);
         var partition = new ApiFault.Partition();
         stage.sim.begin(partition);
         stage.beginSetup();
-        stage.beginDeletion(List.of(reference.id()), "Background");
+        stage.beginDeletion(List.of(id), "Background");
         stage.sim.crash();
         stage.sim.end(partition);
     }

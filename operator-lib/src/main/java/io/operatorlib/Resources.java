@@ -36,6 +36,7 @@ import io.kubernetes.client.openapi.models.V1ServiceSpec;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
+import io.operatorlib.internal.declarations.InstanceLabel;
 import io.operatorlib.internal.formats.ChildNames;
 import io.operatorlib.internal.json.Codec;
 import java.nio.ByteBuffer;
@@ -165,8 +166,7 @@ public final class Resources {
     }
 
     private static Map<String, String> shortenValues(Map<String, String> labels) {
-        return new TreeMap<>(
-                Maps.transformValues(labels, value -> ChildNames.shorten(value, ChildNames.LONGEST_LABEL)));
+        return new TreeMap<>(Maps.transformValues(labels, InstanceLabel::toValue));
     }
 
     /** The caller may use the same metadata for an object of another kind, so it stays as it is. */

@@ -4,7 +4,6 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.trials.Dependencies;
-import io.operatorlib.testing.internal.trials.SimilarValues;
 import io.operatorlib.testing.internal.trials.Survey;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +30,11 @@ final class ReferenceEdits<W> {
                     kind.matches("ConfigMap|Secret") ? Json.object(reference.object(), "data") : new JsonObject();
             for (String key : data.keySet().stream().limit(MOST_KEYS).toList()) {
                 String edit = "the key " + key + " of " + kind + " " + Json.key(reference.object()) + " is edited";
-                var changed = new JsonObject();
-                changed.addProperty(key, SimilarValues.changeData(reference.object(), key));
                 scenario = scenario.patch(
-                        edit,
-                        reference.path(),
-                        Json.with(new JsonObject(), "data", changed).toString());
+                        edit, reference.path(), reference.toEdit(key).toString());
                 edits.add(edit);
                 String removal = edit.replaceFirst("edited$", "removed");
+                var changed = new JsonObject();
                 changed.add(key, JsonNull.INSTANCE);
                 scenario = scenario.patch(removal, reference.path(), "{\"data\": " + changed + "}");
                 edits.add(removal);

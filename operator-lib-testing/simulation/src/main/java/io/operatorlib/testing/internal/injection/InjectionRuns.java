@@ -140,12 +140,11 @@ public final class InjectionRuns {
         var moments = faultFree(of);
         var points = new ArrayList<>(moments.points());
         points.removeIf(faultFreeStages::isIdleAt);
+        int stride = Counts.read(EVERY).orElse(every);
         replayed()
                 .ifPresentOrElse(
                         wanted -> points.removeIf(point -> !selects(wanted, point)),
-                        () -> points.removeIf(point -> (point.number() - moments.before() - 1)
-                                        % Counts.read(EVERY).orElse(every)
-                                != 0));
+                        () -> points.removeIf(point -> (point.number() - moments.before() - 1) % stride != 0));
         if (points.size() > most) {
             int count = points.size() / ways;
             points.retainAll(IntStream.range(0, most)

@@ -31,7 +31,7 @@ public record Judge(String rule, List<String> exemptions) {
                 .filter(one -> !isExempt(one.subject()))
                 .findFirst()
                 .map(one ->
-                        one.harm() + "\nadvice: " + one.repair() + "\nif it is intended, declare: scenario.exempt(\""
+                        one.problem() + "\nadvice: " + one.advice() + "\nif it is intended, declare: scenario.exempt(\""
                                 + rule + "\", " + new JsonPrimitive(one.subject()) + ", reason)");
     }
 }

@@ -176,9 +176,10 @@ public final class AcceptedNames {
             return Optional.empty();
         }
         stage.awaitRest(Stage.SETTLED);
-        if (findProblem(stage, copy).isPresent()) {
-            stage.sim.pass(stage.scenario.convergence());
+        if (findProblem(stage, copy).isEmpty()) {
+            return Optional.empty();
         }
+        stage.sim.pass(stage.scenario.convergence());
         return findProblem(stage, copy);
     }
 

@@ -18,9 +18,6 @@ import java.util.function.Predicate;
 public final class ClusterGauges {
     static final String DESIRED_SIZE = "etcd.cluster.size.desired";
 
-    /** The older name of {@link #DESIRED_SIZE}, which alerts and dashboards may use. */
-    static final String DESIRED_SIZE_ALIAS = "etcd.cluster.size.wished";
-
     static final String PAUSED = "etcd.cluster.paused";
     static final String MEMBERS = "etcd.cluster.members";
     static final String ROLE = "role";
@@ -48,9 +45,7 @@ public final class ClusterGauges {
     public static List<Measure> of(Resource<ClusterSpec, ClusterStatus> cluster) {
         var measures = new ArrayList<Measure>();
         if (cluster.spec().size() != null) {
-            int size = SpecCheck.size(cluster.spec());
-            measures.add(Measure.of(DESIRED_SIZE, size));
-            measures.add(Measure.of(DESIRED_SIZE_ALIAS, size));
+            measures.add(Measure.of(DESIRED_SIZE, SpecCheck.size(cluster.spec())));
         }
         measures.add(Measure.of(PAUSED, cluster.spec().isPaused()));
         var status = cluster.status();

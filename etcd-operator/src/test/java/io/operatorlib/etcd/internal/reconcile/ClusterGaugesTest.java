@@ -46,7 +46,6 @@ final class ClusterGaugesTest {
         var numbers = numbers(ClusterGauges.of(cluster(status)));
         assertThat(numbers)
                 .containsEntry("etcd.cluster.size.desired {}", 3.0)
-                .containsEntry("etcd.cluster.size.wished {}", 3.0)
                 .containsEntry("etcd.cluster.paused {}", 0.0)
                 .containsEntry("etcd.cluster.members {health=Serving, role=Voter}", 1.0)
                 .containsEntry("etcd.cluster.members {health=Silent, role=Voter}", 2.0)
@@ -66,9 +65,8 @@ final class ClusterGaugesTest {
     @Test
     void withoutAStatusOnlyTheSpecIsShown() {
         assertThat(numbers(ClusterGauges.of(cluster(null))))
-                .hasSize(3)
-                .containsEntry("etcd.cluster.size.desired {}", 3.0)
-                .containsEntry("etcd.cluster.size.wished {}", 3.0);
+                .hasSize(2)
+                .containsEntry("etcd.cluster.size.desired {}", 3.0);
     }
 
     @Test

@@ -69,6 +69,20 @@ class GeneratedReleasesTest {
     }
 
     @Test
+    void aDefaultThatOnlyTheNewHubHasCostsNoValueAndNoChildInARollback() {
+        assertThat(trials.simulate(Sequence.of()
+                        .then(Verb.ADD_UNSERVED_VERSION)
+                        .then(Verb.ADD_FIELD, Field.ARCHIVE, 0)
+                        .then(Verb.RELEASE)
+                        .then(Verb.CHANGE_DEFAULT, Field.ARCHIVE, 0)
+                        .then(Verb.PROMOTE)
+                        .then(Verb.ADD_FIELD_EVERYWHERE, Field.ARCHIVE, 2)
+                        .then(Verb.RELEASE)
+                        .then(Verb.ROLL_BACK)))
+                .isEmpty();
+    }
+
+    @Test
     void aRollbackToAReleaseThatLacksTheStoredVersionPrunesNothing() {
         assertThat(trials.simulate(Sequence.of()
                         .then(Verb.ADD_VERSION)

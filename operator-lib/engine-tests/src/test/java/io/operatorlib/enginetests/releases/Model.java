@@ -16,7 +16,7 @@ import java.util.function.Function;
  * library.
  *
  * <p><b>Guarantees.</b> Each version shows the declared value of each of its fields, and otherwise nothing or a default. The child
- * of a declared value keeps its UID. The resource is held only while the operator cannot see a declared value.
+ * of a declared value keeps its UID. The resource is held only while the operator cannot see a declared value, or cannot tell a default from one.
  *
  * <p><b>Limits.</b> A team that promotes a version without a field gives up the field's child. A team that removes a version gives
  * up the values that no installed release has converted from it. During a rollback, a field that the running release lacks is
@@ -119,6 +119,18 @@ final class Model {
                 .anyMatch(field -> isShownIn(hub, field) && !reachesHub.test(running.hub(), field));
     }
 
+    /**
+     * Tells whether the stored version has a default that looks like a declared value after a rollback. The newer release has converted it into a field
+     * that the running one lacks, and that has no default there. Only the user's conversion knows that both fields are one, so the operator would have to
+     * guess that nobody has set it. It rightly holds the resource.
+     */
+    private static boolean hasConvertedDefault(Release running, Release installed) {
+        Version converted = installed.version(running.hubNumber());
+        return converted.fields().keySet().stream()
+                .anyMatch(field ->
+                        !running.hub().has(field) && installed.hub().hasDefault(field) && !converted.hasDefault(field));
+    }
+
     /** Tells whether one version shows a declared value for which another version needs its own annotation. */
     boolean hidesValue(Version from, Version to) {
         return declared.keySet().stream().anyMatch(field -> isShownIn(from, field) && !to.has(field));
@@ -156,7 +168,9 @@ final class Model {
         if (reason.equals("UnknownFields") || reason.equals("SpecPruned")) {
             if (reason.equals("SpecPruned")
                     ? pruned.isEmpty()
-                    : findUnknown(running, installed).isEmpty() && !hasUnconverted(running)) {
+                    : findUnknown(running, installed).isEmpty()
+                            && !hasUnconverted(running)
+                            && !hasConvertedDefault(running, installed)) {
                 throw new Violation("a needless " + reason, name + " declares " + declared + "; " + reconciled);
             }
             return;

@@ -79,6 +79,10 @@ record Release(
             return fields.containsKey(field);
         }
 
+        boolean hasDefault(Field field) {
+            return !fields.getOrDefault(field, new Form("", "")).preset().isEmpty();
+        }
+
         /** Empty if this version lacks the field. */
         String nameOf(Field field) {
             return fields.getOrDefault(field, new Form("", "")).name();

@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Makes the tests of one scenario's checks, whose runs share the {@link Cores}.
@@ -122,6 +123,8 @@ final class CheckQueue {
             } catch (Throwable e) {
                 if (e instanceof AssertionError) {
                     RunningCheck.logFailed(scenario, name.toString(), String.valueOf(e.getMessage()));
+                } else if (e instanceof TestAbortedException) {
+                    RunningCheck.logNotRun(scenario, name.toString(), String.valueOf(e.getMessage()));
                 }
                 result.completeExceptionally(e);
             }

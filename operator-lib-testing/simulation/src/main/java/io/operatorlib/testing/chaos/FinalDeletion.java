@@ -215,7 +215,9 @@ final class FinalDeletion<W> {
         left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.identify())));
         left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.identify())));
         Journal journal = SimInternals.journal(sim);
-        boolean acts = !(external.wasAsked() ? journal.listCalls() : journal.actions()).isEmpty();
+        boolean acts = external.wasAsked()
+                ? journal.hasActionWithoutCall()
+                : !journal.actions().isEmpty();
         return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes(), acts, cleanup);
     }
 }

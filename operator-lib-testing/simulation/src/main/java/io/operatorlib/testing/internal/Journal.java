@@ -157,6 +157,11 @@ public final class Journal {
                 .toList();
     }
 
+    /** Whether an action has neither read nor changed an external system. The effects of other programs, such as an agent in a pod, play no part. */
+    public boolean hasActionWithoutCall() {
+        return calls.stream().anyMatch(entry -> entry.number == 0);
+    }
+
     /** The most frequent effects after that many, with their numbers. */
     public String summarizeAfter(int skipped) {
         return count(effects.subList(skipped, size()), Entry::name).entrySet().stream()

@@ -2,6 +2,7 @@ package io.operatorlib.testing.chaos;
 
 import static io.operatorlib.testing.chaos.ChecksTest.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -11,6 +12,7 @@ import io.operatorlib.Kind;
 import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
 import java.util.Objects;
@@ -100,5 +102,28 @@ class FalseGreenTest {
 
         assertThatThrownBy(() -> run("outages", scenario))
                 .hasMessageContaining("actions make no call through SimPorts");
+    }
+
+    @Test
+    void theEffectsOfAnAgentAreNoActionsThatBypassTheSimulation() {
+        var scenario = ChaosScenario.ofFixture("app", FalseGreenTest::startWithAgent, cluster -> cluster)
+                .given(APP, "a", new Spec(null));
+
+        assertThatNoException().isThrownBy(() -> run("outages", scenario));
+    }
+
+    private static SimCluster startWithAgent(Sim sim) {
+        var cluster = SimCluster.running(
+                sim,
+                ports -> Operator.named("apps")
+                        .crd(Crd.hub(APP))
+                        .controller(Controller.of(APP)
+                                .polls(
+                                        Backup.class,
+                                        Duration.ofMinutes(5),
+                                        any -> ports.call("get", () -> new Backup("daily")))
+                                .reconcile(any -> Plan.of(new Status(true)))));
+        cluster.program("agent", ports -> ports.effect("starts", () -> "started", IllegalStateException::new));
+        return cluster;
     }
 }

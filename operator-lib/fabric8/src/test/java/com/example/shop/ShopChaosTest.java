@@ -30,6 +30,7 @@ class ShopChaosTest {
                 .given(SHOP, "a", new Shop.Spec("USD"))
                 .edit("another currency", SHOP, "a", spec -> new Shop.Spec("EUR"))
                 .withoutCheck("outages", "the billing system does not use SimPorts yet")
+                .exempt("acceptedNames", "shops", "the CRD stays as JOSDK has generated it, and accepts any name")
                 .eventually(
                         "the status shows it",
                         cluster -> cluster.get(SHOP, "a")

@@ -27,6 +27,10 @@ class PostgresChecksTest {
                 .patch("upgrade", CLUSTER, "{\"spec\": {\"image\": \"postgres:15.9\"}}")
                 .invariant("there is one primary, and no commit is lost", SimulatedPostgres::isSafe)
                 .eventually("the declared instances serve", SimulatedPostgres::servesAsDeclared)
+                .exempt(
+                        "acceptedNames",
+                        "postgresclusters",
+                        "a new rule of the CRD would refuse objects that exist, so a condition refuses a name with a dot")
                 .quietFor(Duration.ofSeconds(10))
                 // these record the past: the switchovers, and the containers that an upgrade has replaced
                 .ignoreField("configmaps", "data.notice")

@@ -1,8 +1,10 @@
 package io.operatorlib.testing.internal;
 
+import com.google.common.collect.Sets;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,18 +42,22 @@ public final class SentValues {
 
     /** The texts of the writes, apart from the operator's own logins. */
     public Set<String> listData() {
-        return calls.stream()
-                .filter(Call::isWrite)
-                .flatMap(call -> call.texts.stream().filter(text -> !isLogin(call.method.getDeclaringClass(), text)))
-                .collect(Collectors.toSet());
+        var data = new HashSet<String>();
+        var byClient = calls.stream().collect(Collectors.groupingBy(call -> call.method.getDeclaringClass()));
+        for (List<Call> ofClient : byClient.values()) {
+            Set<String> logins = findLogins(ofClient);
+            ofClient.stream().filter(Call::isWrite).forEach(call -> data.addAll(Sets.difference(call.texts, logins)));
+        }
+        return data;
     }
 
     /** A login is in every call to a client. That tells nothing as long as only one of its methods was called. */
-    private boolean isLogin(Class<?> client, String text) {
-        List<Call> ofClient = calls.stream()
-                .filter(call -> call.method.getDeclaringClass().equals(client))
-                .toList();
-        return ofClient.stream().allMatch(call -> call.texts.contains(text))
-                && ofClient.stream().map(Call::method).distinct().count() > 1;
+    private static Set<String> findLogins(List<Call> ofClient) {
+        if (ofClient.stream().map(Call::method).distinct().count() == 1) {
+            return Set.of();
+        }
+        var common = new HashSet<>(ofClient.get(0).texts);
+        ofClient.forEach(call -> common.retainAll(call.texts));
+        return common;
     }
 }

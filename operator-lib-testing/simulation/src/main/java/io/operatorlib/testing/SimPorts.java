@@ -88,6 +88,7 @@ public final class SimPorts {
         kernel.enter(process);
         kernel.pass();
         kernel.log(what, 0);
+        kernel.current().recordCall();
         if (process.isOperator() && kernel.external().refusesRead()) {
             throw refuse(what, noReply);
         }
@@ -110,6 +111,7 @@ public final class SimPorts {
         kernel.enter(process);
         effects.tries(what);
         kernel.pass();
+        kernel.current().recordCall();
         if (process.isOperator() && kernel.external().refusesWrite()) {
             throw refuse(what, noReply);
         }

@@ -207,7 +207,7 @@ class TwoKindsTest {
     void aChangedPasswordMustBeSentUnlessThatIsDeclared() throws Throwable {
         assertThatThrownBy(() -> Shops.run("sentSecrets", scenario(Bug.SENDS_PASSWORD_ONCE)))
                 .hasMessageContainingAll(
-                        "the key password of secrets default/login has a new value, and no external call sends it",
+                        "the key password of secrets default/login has a new value, and no external write sends it",
                         "scenario.exempt(\"sentSecrets\", \"secrets/login/password\", reason)");
 
         Shops.run(

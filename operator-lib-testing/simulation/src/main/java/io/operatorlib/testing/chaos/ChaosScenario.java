@@ -417,7 +417,7 @@ public final class ChaosScenario<W> {
             throw new IllegalArgumentException("give the reason why " + subject + " is exempt from " + rule);
         }
         List<CheckName> rules =
-                Stream.of(CheckName.values()).filter(CheckName::isRule).toList();
+                Stream.of(CheckName.values()).filter(CheckName::hasExemptions).toList();
         var exemption = new Exemption(CheckName.find(rule, "rule", rules), subject, reason);
         return new ChaosScenario<>(parts.withExemptions(plus(parts.exemptions(), exemption)));
     }

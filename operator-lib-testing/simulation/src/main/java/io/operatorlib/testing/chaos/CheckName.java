@@ -57,6 +57,10 @@ enum CheckName {
         return compareTo(LONG_OUTAGES) <= 0;
     }
 
+    boolean hasExemptions() {
+        return isRule() || this == OUTAGES;
+    }
+
     /** The system property with the names of the only checks to run, between commas. */
     static final String SELECTED = "operatorlib.chaos.checks";
 

@@ -124,7 +124,10 @@ final class CheckQueue {
                 if (e instanceof AssertionError) {
                     RunningCheck.logFailed(scenario, name.toString(), String.valueOf(e.getMessage()));
                 } else if (e instanceof TestAbortedException) {
-                    RunningCheck.logNotRun(scenario, name.toString(), String.valueOf(e.getMessage()));
+                    RunningCheck.logNotRun(
+                            scenario,
+                            name.toString(),
+                            String.valueOf(e.getMessage()).replaceFirst("^not run: ", ""));
                 }
                 result.completeExceptionally(e);
             }

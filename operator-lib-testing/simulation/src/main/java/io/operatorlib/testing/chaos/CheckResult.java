@@ -10,6 +10,8 @@ import java.util.List;
 record CheckResult(ChaosReport report, List<String> limits) {
     /** The result for the log. */
     String summarize() {
-        return report.seeds() + " runs" + (limits.isEmpty() ? "" : "; not checked: " + String.join("; ", limits));
+        return report.seeds()
+                + (report.seeds() == 1 ? " run" : " runs")
+                + (limits.isEmpty() ? "" : "; not checked: " + String.join("; ", limits));
     }
 }

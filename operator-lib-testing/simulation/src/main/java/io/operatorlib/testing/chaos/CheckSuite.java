@@ -5,6 +5,7 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.FaultReport;
 import io.operatorlib.testing.SimInternals;
 import io.operatorlib.testing.internal.ReplayCommand;
+import io.operatorlib.testing.internal.SimulatedWork;
 import io.operatorlib.testing.internal.cores.RunningCheck;
 import io.operatorlib.testing.internal.injection.InjectionRuns;
 import io.operatorlib.testing.internal.trials.Dependencies;
@@ -12,6 +13,7 @@ import io.operatorlib.testing.internal.trials.Edits;
 import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
+import io.operatorlib.testing.internal.trials.Violation;
 import io.operatorlib.testing.internal.trials.children.AcceptedNames;
 import io.operatorlib.testing.internal.trials.children.Links;
 import io.operatorlib.testing.internal.trials.children.LostStatus;
@@ -60,6 +62,9 @@ final class CheckSuite<W> {
 
     /** The runs in the default sample, unless there are more pairs of edits: one for each pair of five edits. */
     private static final int OVERTAKING_RUNS = 20;
+
+    private static final String WRAP_CALLS =
+            "in the stand-in of that system, wrap each read in SimPorts.call, and each change in SimPorts.effect";
 
     /** A check for this scenario. */
     sealed interface Prepared {}
@@ -278,18 +283,35 @@ final class CheckSuite<W> {
     private Prepared prepareOutages() {
         Dependencies used = life.survey().dependencies();
         int writes = life.deletion().countExternalWrites();
-        boolean pollsBypass = used.polls() && !used.asksExternal();
+        SimulatedWork simulated = life.deletion().readSimulatedWork();
+        boolean pollsBypass = used.polls() && !simulated.hasCallOfPoll();
         if (pollsBypass || (writes == 0 && life.deletion().hasActions())) {
             throw describeUnproven(
                     CheckName.OUTAGES,
                     "the operator's " + (pollsBypass ? "polls" : "actions")
                             + " make no call through SimPorts, so no check sees its external system"
-                            + "\n  advice: in the stand-in of that system, wrap each read in SimPorts.call, and each change in SimPorts.effect");
+                            + "\n  advice: " + WRAP_CALLS);
         }
-        return prepareTrials(
+        return prepareRule(
                 CheckName.OUTAGES,
-                survey -> Outages.trials(survey, writes, used.asksExternal()),
-                "the operator makes no external call through SimPorts");
+                judge -> {
+                    requireCalls(simulated.listActionsWithoutCall(), judge);
+                    return Outages.trials(life.survey(), writes, used.asksExternal());
+                },
+                "the operator makes no external call through SimPorts, or only reads in its cleanup");
+    }
+
+    private void requireCalls(List<String> actionsWithoutCall, Judge judge) {
+        judge.describeFirst(actionsWithoutCall.stream()
+                        .map(action -> new Violation(
+                                action,
+                                "the action " + action
+                                        + " makes no call through SimPorts, so no check sees what it does",
+                                WRAP_CALLS)))
+                .ifPresent(why -> {
+                    throw new ChaosFailure(
+                            "scenario \"" + scenario + "\" cannot run outages: " + why.replace("\n", "\n  "));
+                });
     }
 
     private ChaosFailure describeUnproven(CheckName name, String why) {

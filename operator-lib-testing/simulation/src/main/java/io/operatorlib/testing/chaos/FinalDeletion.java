@@ -8,6 +8,7 @@ import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
 import io.operatorlib.testing.internal.Journal;
+import io.operatorlib.testing.internal.SimulatedWork;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.trials.RetainedClaims;
 import io.operatorlib.testing.internal.trials.Stage;
@@ -41,6 +42,7 @@ final class FinalDeletion<W> {
             Set<String> removed,
             int externalWrites,
             boolean acts,
+            SimulatedWork simulated,
             FullestDeletion cleanup) {}
 
     private final ChaosScenario<W> scenario;
@@ -66,6 +68,11 @@ final class FinalDeletion<W> {
     /** Whether the operator runs an external action at any time, also if only its cleanup does. One that only reads through {@code SimPorts} does not count. */
     boolean hasActions() {
         return findUsual(scenario.editNames()).acts();
+    }
+
+    /** What has reached an external system from the setup to the end of the deletion. */
+    SimulatedWork readSimulatedWork() {
+        return findUsual(scenario.editNames()).simulated();
     }
 
     /** The deletion that removes the most external things, or else makes the most external writes. Of equal ones, the latest. */
@@ -218,6 +225,13 @@ final class FinalDeletion<W> {
         boolean acts = external.wasAsked()
                 ? journal.hasActionWithoutCall()
                 : !journal.actions().isEmpty();
-        return new Usual(listObjects(run, world), scenario.unmet(world), removed, external.writes(), acts, cleanup);
+        return new Usual(
+                listObjects(run, world),
+                scenario.unmet(world),
+                removed,
+                external.writes(),
+                acts,
+                journal.simulated(),
+                cleanup);
     }
 }

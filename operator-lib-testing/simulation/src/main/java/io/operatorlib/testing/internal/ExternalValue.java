@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal;
 
 import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -62,8 +63,15 @@ public record ExternalValue(String source, String path, String text, String entr
                 flatten(source, path + "." + component.getName(), read(component, value), values, depth - 1);
             }
         } else {
-            values.add(new ExternalValue(source, path, value.toString(), ""));
+            values.add(new ExternalValue(source, path, toText(value), ""));
         }
+    }
+
+    private static String toText(Object value) {
+        if (value instanceof byte[] bytes) {
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+        return value instanceof char[] characters ? new String(characters) : value.toString();
     }
 
     private static @Nullable Object read(RecordComponent component, Object value) {

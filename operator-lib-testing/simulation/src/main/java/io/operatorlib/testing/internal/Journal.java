@@ -83,6 +83,12 @@ public final class Journal {
 
     private final GeneratedValues generated = new GeneratedValues();
     private final OperatorErrors errors = new OperatorErrors(generated);
+    private final SimulatedWork simulated = new SimulatedWork();
+
+    public SimulatedWork simulated() {
+        return simulated;
+    }
+
     /** What the operator has thrown, and what was refused. */
     public OperatorErrors errors() {
         return errors;
@@ -123,6 +129,7 @@ public final class Journal {
         running.remove(resource);
         if (step.startsWith(ACTION)) {
             actions.add(step);
+            simulated.addStep(step);
             if (!step.equals(ACTION + Step.RecordExternal.WORK)) {
                 var action = new Entry(0, Type.EXTERNAL, shorten(step));
                 running.put(resource, action);

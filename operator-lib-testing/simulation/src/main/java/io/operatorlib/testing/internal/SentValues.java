@@ -2,13 +2,11 @@ package io.operatorlib.testing.internal;
 
 import com.google.common.collect.Sets;
 import java.lang.reflect.Method;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The texts in the arguments of the operator's calls through {@code SimPorts.proxy}, also those that a record hides from its {@code toString}. */
 public final class SentValues {
@@ -17,17 +15,9 @@ public final class SentValues {
     private final List<Call> calls = new ArrayList<>();
 
     public void add(Method method, List<?> arguments, boolean isWrite) {
-        var values = ExternalValue.listAll(
-                "", "", arguments.stream().map(SentValues::decode).toList());
+        var values = ExternalValue.listAll("", "", arguments);
         calls.add(new Call(
                 method, isWrite, values.stream().map(ExternalValue::text).collect(Collectors.toSet())));
-    }
-
-    private static Object decode(@Nullable Object argument) {
-        if (argument instanceof byte[] bytes) {
-            return new String(bytes, StandardCharsets.UTF_8);
-        }
-        return argument instanceof char[] characters ? new String(characters) : argument == null ? "" : argument;
     }
 
     /** The number of calls so far. */
@@ -35,9 +25,13 @@ public final class SentValues {
         return calls.size();
     }
 
-    /** Whether a call after that many had this text. */
+    /** Whether a write after that many calls had this text, also within a longer one, such as a statement. */
     public boolean hasAfter(int skipped, String text) {
-        return calls.stream().skip(skipped).anyMatch(call -> call.texts.contains(text));
+        return calls.stream()
+                .skip(skipped)
+                .filter(Call::isWrite)
+                .flatMap(call -> call.texts.stream())
+                .anyMatch(sent -> sent.contains(text));
     }
 
     /** The texts of the writes, apart from the operator's own logins. */

@@ -115,6 +115,7 @@ public final class SimKubeApi implements KubeApi {
 
     /** The program in a pod is an external system: checks inject its outage, and repeat its writes as drift. */
     private void reachProgram(ApiRequest command) {
+        kernel.current().recordCall();
         boolean writes = command.method().mutating();
         if (writes ? kernel.external().refusesWrite() : kernel.external().refusesRead()) {
             kernel.noteFault("outage: " + command);

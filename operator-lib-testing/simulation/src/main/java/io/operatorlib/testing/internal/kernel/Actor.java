@@ -83,6 +83,13 @@ public final class Actor {
         kernel.journal().addRead(step, resource);
     }
 
+    /** Tells the journal that this actor tries to reach an external system. */
+    public void recordCall() {
+        if (process.isOperator()) {
+            kernel.journal().simulated().addCall(step);
+        }
+    }
+
     void bind(Thread bound) {
         thread = bound;
     }

@@ -1,5 +1,7 @@
 package io.operatorlib.testing.internal.trials.children;
 
+import com.google.common.collect.Iterables;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.internal.trials.Dependencies;
@@ -11,6 +13,7 @@ import io.operatorlib.testing.internal.trials.Survey;
 import io.operatorlib.testing.internal.trials.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The objects that resources refer to, such as a Secret with credentials. Users create and delete objects in any order. */
 public final class References {
@@ -28,6 +31,7 @@ public final class References {
                 removeAtFirst(stage, one.id());
                 createAfterPause(stage, one, usual);
             }));
+            findAfterEdit(survey, one).ifPresent(trials::add);
             trials.add(new Trial(one.id() + " is deleted, and created again", stage -> {
                 stage.setUp();
                 Statuses before = Statuses.of(stage);
@@ -57,6 +61,28 @@ public final class References {
                     })));
         }
         return trials;
+    }
+
+    /** If only an edit names the object, the other runs remove it while nothing needs it. */
+    private static Optional<Trial> findAfterEdit(Survey survey, Dependencies.Reference reference) {
+        List<Phase> phases = survey.phases();
+        int first = Iterables.indexOf(phases, phase -> names(phase, reference.id()));
+        if (first < 1) {
+            return Optional.empty();
+        }
+        Phase usual = phases.get(first);
+        return Optional.of(new Trial(reference.id() + " is created " + usual.describe(), stage -> {
+            stage.playUntil(phases.get(first - 1));
+            remove(stage, reference);
+            stage.scenario.edit(usual.lastEdit());
+            createAfterPause(stage, reference, usual);
+        }));
+    }
+
+    private static boolean names(Phase phase, ObjectKey object) {
+        String name = new JsonPrimitive(object.name()).toString();
+        return phase.resources().keySet().stream()
+                .anyMatch(id -> phase.spec(id).toString().contains(name));
     }
 
     /** Runs the setup, and then deletes a referenced object. */

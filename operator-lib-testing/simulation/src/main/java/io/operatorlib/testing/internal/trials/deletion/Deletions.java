@@ -53,14 +53,37 @@ public final class Deletions {
         external.check();
     }
 
-    /** The resources are deleted right after each effect of their creation, so the cleanup finds half of the work. */
+    /**
+     * The resources are deleted right after each effect of their creation, so the cleanup finds half of the work. A plan that has begun runs on, so in one more
+     * run the first external write fails, and the cleanup finds nothing.
+     */
     public static List<Trial> early(Survey survey) {
-        return IntStream.rangeClosed(
-                        1, survey.hasCleanup() ? survey.dependencies().effectsOfSetup() : 0)
-                .mapToObj(effect -> new Trial(
+        if (!survey.hasCleanup()) {
+            return List.of();
+        }
+        var trials = new ArrayList<Trial>();
+        IntStream.rangeClosed(1, survey.dependencies().effectsOfSetup())
+                .forEach(effect -> trials.add(new Trial(
                         "the resources are deleted after effect " + effect + " of their creation",
-                        stage -> deleteEarly(stage, effect, survey)))
-                .toList();
+                        stage -> deleteEarly(stage, effect, survey))));
+        if (!survey.phases().get(0).work().calls().isEmpty()) {
+            trials.add(new Trial(
+                    "the resources are deleted before any external write has succeeded",
+                    stage -> deleteUnregistered(stage, survey)));
+        }
+        return trials;
+    }
+
+    private static void deleteUnregistered(Stage stage, Survey survey) {
+        stage.leaveScenario();
+        stage.sim.pass(Stage.STARTUP);
+        stage.external().failAllAt(1);
+        stage.beginSetup();
+        stage.sim.pass(Stage.STARTUP);
+        if (stage.external().untilAvailable().isZero()) {
+            throw new Trial.Impossible("the setup waits for the operator, or leads to no early write through SimPorts");
+        }
+        deleteUnfinished(stage, survey);
     }
 
     private static void deleteEarly(Stage stage, int effect, Survey survey) {
@@ -74,6 +97,10 @@ public final class Deletions {
         }
         stage.sim.eventually(
                 stage.scenario.convergence(), "the operator has effect " + effect, () -> journal.size() >= awaited);
+        deleteUnfinished(stage, survey);
+    }
+
+    private static void deleteUnfinished(Stage stage, Survey survey) {
         List<ObjectKey> resources =
                 List.copyOf(survey.phases().get(0).resources().keySet());
         stage.beginDeletion(resources, "Background");

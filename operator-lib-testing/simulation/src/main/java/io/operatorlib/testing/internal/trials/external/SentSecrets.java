@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * A value of a user's Secret that the operator has sent to an external system must be sent again when it changes. Such a system seldom shows a
  * password, so no comparison of its answers can tell that it still has the old one.
  *
- * <p><b>Limits.</b> Only the arguments of {@code SimPorts.proxy} are known. A value that is in every call to a client is the operator's own
+ * <p><b>Limits.</b> Only the arguments of {@code SimPorts.proxy} are known, and of a class that is not a record only its {@code toString}.
+ * A value that is in every call to a client is the operator's own
  * login, and is not judged.
  */
 public final class SentSecrets {
@@ -45,7 +46,8 @@ public final class SentSecrets {
             if (one.id().isSecret() && !Json.flag(one.object(), "immutable")) {
                 for (String key : Json.object(one.object(), "data").keySet()) {
                     String value = decode(Json.text(one.object(), "data", key));
-                    if (survey.dependencies().sentBySetup().contains(value)
+                    if (!value.isEmpty()
+                            && survey.dependencies().sentBySetup().stream().anyMatch(sent -> sent.contains(value))
                             && !decode(SimilarValues.changeData(one.object(), key))
                                     .equals(value)) {
                         trials.add(new Trial(
@@ -58,8 +60,9 @@ public final class SentSecrets {
         return trials;
     }
 
+    /** Many Secrets end with a line break, which operators strip. */
     private static String decode(String data) {
-        return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
+        return new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8).strip();
     }
 
     private void play(Stage stage, Judge judge) {
@@ -85,7 +88,7 @@ public final class SentSecrets {
                                     new Violation(
                                             subject,
                                             "the key " + key + " of " + secret.id()
-                                                    + " has a new value, and no external call sends it, so the former value stays valid",
+                                                    + " has a new value, and no external write sends it, so the former value stays valid",
                                             "send the value whenever it changes, as Plan.applyWithPassword does by ExternalClient.setPassword."
                                                     + " Do not decide by a listing, which has no password. Exempt a value that is the operator's own login")));
         }

@@ -79,9 +79,12 @@ public final class Deletions {
         stage.sim.pass(Stage.STARTUP);
         stage.external().failAllAt(1);
         stage.beginSetup();
+        if (stage.external().hasRefused()) {
+            throw new Trial.Impossible("the setup waits for the operator");
+        }
         stage.sim.pass(Stage.STARTUP);
-        if (stage.external().untilAvailable().isZero()) {
-            throw new Trial.Impossible("the setup waits for the operator, or leads to no early write through SimPorts");
+        if (!stage.external().hasRefused()) {
+            throw new Trial.Impossible("the setup leads to no early write through SimPorts");
         }
         deleteUnfinished(stage, survey);
     }

@@ -128,10 +128,10 @@ class RulesTest {
     void anExemptionNeedsARuleAndAReason() {
         var scenario = Shops.scenario(Bug.NONE);
 
-        assertThatThrownBy(() -> scenario.exempt("outages", "*", "intended"))
+        assertThatThrownBy(() -> scenario.exempt("crashPoints", "*", "intended"))
                 .hasMessageContaining(
                         "only [" + String.join(", ", RULES)
-                                + ", busyObjects, repeatedEdits, missingReferences, failedJobs, deletedJobs, slowRollouts, scaleDowns, unreadyPods, acceptedNames, sentSecrets, longOutages]");
+                                + ", busyObjects, repeatedEdits, missingReferences, failedJobs, deletedJobs, slowRollouts, scaleDowns, unreadyPods, acceptedNames, sentSecrets, longOutages, outages]");
         assertThatThrownBy(() -> scenario.exempt("links", "*", " ")).hasMessageContaining("give the reason");
     }
 

@@ -1,6 +1,7 @@
 package io.operatorlib.testing.internal.trials;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.fields.FieldTakeover;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
@@ -105,6 +106,12 @@ public record Phase(
     /** The moment, for the description of a trial. */
     public String describe() {
         return edits.isEmpty() ? "after the setup" : "after the edit \"" + lastEdit() + "\"";
+    }
+
+    /** Whether the spec of any resource has the object's name as a string. */
+    public boolean names(ObjectKey object) {
+        String name = new JsonPrimitive(object.name()).toString();
+        return resources.keySet().stream().anyMatch(id -> spec(id).toString().contains(name));
     }
 
     /** The spec of a resource; empty if the resource does not exist. */

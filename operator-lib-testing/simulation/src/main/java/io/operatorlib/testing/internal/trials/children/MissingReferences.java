@@ -1,6 +1,5 @@
 package io.operatorlib.testing.internal.trials.children;
 
-import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.internal.trials.Dependencies;
 import io.operatorlib.testing.internal.trials.Judge;
 import io.operatorlib.testing.internal.trials.Messages;
@@ -66,11 +65,9 @@ public final class MissingReferences {
         Optional<String> lacking = usual.findNewReports(now)
                 .findFirst()
                 .map(report -> report.resource() + " has no condition " + report.type());
-        String name = new JsonPrimitive(missing.name()).toString();
-        boolean isNamed = usual.resources().keySet().stream()
-                .anyMatch(id -> usual.spec(id).toString().contains(name));
-        Optional<String> symptom =
-                isNamed ? changed.or(() -> lacking).or(stage::findUnmet) : lacking.filter(any -> changed.isEmpty());
+        Optional<String> symptom = usual.names(missing)
+                ? changed.or(() -> lacking).or(stage::findUnmet)
+                : lacking.filter(any -> changed.isEmpty());
         return symptom.stream()
                 .map(what -> new Violation(
                         missing,

@@ -1,7 +1,6 @@
 package io.operatorlib.testing.internal.trials.children;
 
 import com.google.common.collect.Iterables;
-import com.google.gson.JsonPrimitive;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.internal.trials.Dependencies;
@@ -66,7 +65,7 @@ public final class References {
     /** If only an edit names the object, the other runs remove it while nothing needs it. */
     private static Optional<Trial> findAfterEdit(Survey survey, Dependencies.Reference reference) {
         List<Phase> phases = survey.phases();
-        int first = Iterables.indexOf(phases, phase -> names(phase, reference.id()));
+        int first = Iterables.indexOf(phases, phase -> phase.names(reference.id()));
         if (first < 1) {
             return Optional.empty();
         }
@@ -77,12 +76,6 @@ public final class References {
             stage.scenario.edit(usual.lastEdit());
             createAfterPause(stage, reference, usual);
         }));
-    }
-
-    private static boolean names(Phase phase, ObjectKey object) {
-        String name = new JsonPrimitive(object.name()).toString();
-        return phase.resources().keySet().stream()
-                .anyMatch(id -> phase.spec(id).toString().contains(name));
     }
 
     /** Runs the setup, and then deletes a referenced object. */

@@ -286,7 +286,7 @@ spec:
         runAsUser: 65532
       containers:
       - name: postgres-operator
-        image: "localhost/postgres-operator:0.7.0-SNAPSHOT"
+        image: "localhost/postgres-operator:0.7.0"
         env:
         - name: POD_IP
           valueFrom:

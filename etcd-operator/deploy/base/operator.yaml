@@ -337,7 +337,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: etcd-operator
-        image: localhost/etcd-operator:0.7.0-SNAPSHOT
+        image: localhost/etcd-operator:0.7.0
         env:
         - name: POD_IP
           valueFrom:

@@ -285,7 +285,7 @@ final class CheckSuite<W> {
         int writes = life.deletion().countExternalWrites();
         SimulatedWork simulated = life.deletion().readSimulatedWork();
         boolean pollsBypass = used.polls() && !simulated.hasCallOfPoll();
-        if (pollsBypass || (writes == 0 && life.deletion().hasActions())) {
+        if (pollsBypass || (writes == 0 && simulated.hasOtherActionWithoutCall())) {
             throw describeUnproven(
                     CheckName.OUTAGES,
                     "the operator's " + (pollsBypass ? "polls" : "actions")

@@ -7,7 +7,6 @@ import io.operatorlib.testing.SimulationFailure;
 import io.operatorlib.testing.internal.ClusterDiagnosis;
 import io.operatorlib.testing.internal.ExternalSystems;
 import io.operatorlib.testing.internal.Invariants;
-import io.operatorlib.testing.internal.Journal;
 import io.operatorlib.testing.internal.SimulatedWork;
 import io.operatorlib.testing.internal.state.ObjectId;
 import io.operatorlib.testing.internal.trials.RetainedClaims;
@@ -41,7 +40,6 @@ final class FinalDeletion<W> {
             List<String> unmet,
             Set<String> removed,
             int externalWrites,
-            boolean acts,
             SimulatedWork simulated,
             FullestDeletion cleanup) {}
 
@@ -67,7 +65,10 @@ final class FinalDeletion<W> {
 
     /** Whether the operator runs an external action at any time, also if only its cleanup does. One that only reads through {@code SimPorts} does not count. */
     boolean hasActions() {
-        return findUsual(scenario.editNames()).acts();
+        SimulatedWork simulated = readSimulatedWork();
+        return countExternalWrites() > 0
+                || !simulated.listActionsWithoutCall().isEmpty()
+                || simulated.hasOtherActionWithoutCall();
     }
 
     /** What has reached an external system from the setup to the end of the deletion. */
@@ -221,17 +222,12 @@ final class FinalDeletion<W> {
         ExternalView left = readExternal(sim);
         left.findRemovedSince(values).forEach(value -> removed.add(ObjectId.namePattern(value.identify())));
         left.made().forEach(value -> removed.remove(ObjectId.namePattern(value.identify())));
-        Journal journal = SimInternals.journal(sim);
-        boolean acts = external.wasAsked()
-                ? journal.hasActionWithoutCall()
-                : !journal.actions().isEmpty();
         return new Usual(
                 listObjects(run, world),
                 scenario.unmet(world),
                 removed,
                 external.writes(),
-                acts,
-                journal.simulated(),
+                SimInternals.journal(sim).simulated(),
                 cleanup);
     }
 }

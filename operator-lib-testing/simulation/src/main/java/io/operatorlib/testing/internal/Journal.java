@@ -129,8 +129,8 @@ public final class Journal {
         running.remove(resource);
         if (step.startsWith(ACTION)) {
             actions.add(step);
-            simulated.addStep(step);
             if (!step.equals(ACTION + Step.RecordExternal.WORK)) {
+                simulated.addAction(step);
                 var action = new Entry(0, Type.EXTERNAL, shorten(step));
                 running.put(resource, action);
                 calls.add(action);
@@ -162,11 +162,6 @@ public final class Journal {
                 .filter(entry -> entry.problem.isEmpty())
                 .map(entry -> generated.conceal(entry.what))
                 .toList();
-    }
-
-    /** Whether an action has neither read nor changed an external system. The effects of other programs, such as an agent in a pod, play no part. */
-    public boolean hasActionWithoutCall() {
-        return calls.stream().anyMatch(entry -> entry.number == 0);
     }
 
     /** The most frequent effects after that many, with their numbers. */

@@ -30,6 +30,10 @@ class FalseGreenTest {
 
     record Remove() implements ExternalAction {}
 
+    enum Signal implements ExternalAction {
+        RELOAD
+    }
+
     private static final Kind<Spec, Status> APP = Kind.of("example.com", "v1", "App", Spec.class, Status.class);
 
     private static ChaosScenario<SimCluster> scenario(Controller<Spec, Status> controller) {
@@ -48,10 +52,21 @@ class FalseGreenTest {
                 .reconcile(any -> Plan.of(new Status(true))));
 
         assertThatThrownBy(() -> run("outages", scenario))
-                .hasMessageContainingAll("actions make no call through SimPorts", "withoutCheck(\"outages\", reason)");
-        assertThat(Checks.tests(scenario.withoutCheck("outages", "the action only logs")))
+                .hasMessageContainingAll(
+                        "the action Remove makes no call through SimPorts", "exempt(\"outages\", \"Remove\"");
+        assertThat(Checks.tests(scenario.exempt("outages", "Remove", "the action only logs")))
                 .map(DynamicTest::getDisplayName)
                 .doesNotContain("outages");
+    }
+
+    @Test
+    void anActionThatIsNoRecordAndBypassesTheSimulationFails() {
+        var scenario = scenario(Controller.of(APP)
+                .handles(Signal.class, (action, seen, context) -> {})
+                .reconcile(any -> Plan.of(new Status(true)).runOnce("sent", "1", Signal.RELOAD)));
+
+        assertThatThrownBy(() -> run("outages", scenario))
+                .hasMessageContainingAll("actions make no call through SimPorts", "withoutCheck(\"outages\", reason)");
     }
 
     @Test
@@ -101,7 +116,9 @@ class FalseGreenTest {
                 .given(APP, "a", new Spec(null));
 
         assertThatThrownBy(() -> run("outages", scenario))
-                .hasMessageContaining("actions make no call through SimPorts");
+                .hasMessageContaining("the action Remove makes no call through SimPorts");
+        assertThatNoException()
+                .isThrownBy(() -> run("outages", scenario.exempt("outages", "Remove", "the action only logs")));
     }
 
     @Test

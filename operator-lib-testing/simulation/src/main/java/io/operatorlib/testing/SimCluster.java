@@ -518,17 +518,9 @@ public final class SimCluster {
         }
     }
 
-    /** The custom resources of a kind in all namespaces, ordered by namespace and name. */
-    public <O extends KubernetesObject> List<O> list(ObjectKind<O> kind) {
-        return readAll(Selection.of(kind));
-    }
-
     /** The objects of a built-in kind in all namespaces, ordered by namespace and name. */
     public <O extends KubernetesObject> List<O> list(Class<O> type) {
-        return readAll(Selection.of(type));
-    }
-
-    private <O extends KubernetesObject> List<O> readAll(Selection<O, O> selection) {
+        Selection<O, O> selection = Selection.of(type);
         return list(KindRef.of(selection).collection("")).stream()
                 .map(json -> ObjectCodec.decode(Codec.SHARED, selection, json))
                 .toList();

@@ -1,6 +1,7 @@
 package io.operatorlib.quickstart;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.process.Subprocess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,11 +20,14 @@ import java.util.regex.Pattern;
 public final class PortForwards implements MemberAccess, AutoCloseable {
     private static final Pattern FORWARDING = Pattern.compile("Forwarding from (127\\.0\\.0\\.1:\\d+) -> .*");
 
-    /** A kubectl, which ends when the member's container does. */
+    /** A kubectl. After its pod has gone, it ends only at the next connection. */
     private record Forward(Process process, Path log) {}
 
     private final List<String> kubectl;
+
+    /** By the UID of the pod, because a member's next pod has the same name. */
     private final Map<String, Forward> forwards = new HashMap<>();
+
     private boolean closed;
 
     /**
@@ -40,16 +44,17 @@ public final class PortForwards implements MemberAccess, AutoCloseable {
         if (closed) {
             return Optional.empty();
         }
-        String name = pod.getAsJsonObject("metadata").get("name").getAsString();
+        String name = Json.text(pod, "metadata", "name");
+        String uid = Json.text(pod, "metadata", "uid");
         try {
-            Forward forward = forwards.get(name);
+            Forward forward = forwards.get(uid);
             if (forward == null || !forward.process().isAlive()) {
                 Path log = forward == null ? Files.createTempFile("port-forward", ".log") : forward.log();
                 Files.writeString(log, "").toFile().deleteOnExit();
                 var program =
                         new Subprocess().with(kubectl).with(List.of("port-forward", "pod/" + name, ":" + CLIENT_PORT));
                 forward = new Forward(program.log(log).start(), log);
-                forwards.put(name, forward);
+                forwards.put(uid, forward);
             }
             var address = FORWARDING.matcher(Subprocess.readLog(forward.log()));
             return address.find() ? Optional.of(MemberAccess.scheme(pod) + address.group(1)) : Optional.empty();

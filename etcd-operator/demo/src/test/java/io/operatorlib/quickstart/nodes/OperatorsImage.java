@@ -28,7 +28,10 @@ import java.util.stream.Stream;
 record OperatorsImage(Path archive, EtcdAdmin admin, Teller teller) {
     private static final Duration STEP_LIMIT = Duration.ofMinutes(2);
     private static final int STARTS = 3;
-    private static final long MAX_BYTES = 100_000_000;
+
+    /** The libraries take 63 MB, and the runtime of JDK 25 with its class archive takes 40 MB. */
+    private static final long MAX_BYTES = 110_000_000;
+
     private static final String USER = "65532";
 
     /** Checks and prints its size, its user, its SBOMs and its start-up time. */

@@ -242,6 +242,7 @@ record RealClusterScenario(RealCluster cluster, Path operator, String version, T
 
     private void end(EtcdAdmin admin) throws Exception {
         admin.delete("db");
+        admin.deleteClaims("db");
         teller.step("the cluster is gone", STEP_LIMIT, () -> "", () -> admin.remainingObjects("db") == 0);
         admin.close();
     }

@@ -341,6 +341,8 @@
                   <outputDirectory>${image.folder}/root/sbom</outputDirectory>
                   <outputName>libraries.cdx</outputName>
                   <includeBomSerialNumber>false</includeBomSerialNumber>
+                  <!-- this module is shipped in the image, and not in a Maven repository -->
+                  <skipNotDeployed>false</skipNotDeployed>
                 </configuration>
               </execution>
             </executions>

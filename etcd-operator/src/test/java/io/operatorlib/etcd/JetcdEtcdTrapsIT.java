@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -187,7 +186,7 @@ final class JetcdEtcdTrapsIT {
         start("m2", DEAD, both);
         long cluster = MemberIds.cluster(
                 List.of(MemberIds.member(LIVE.peerUrl(), "traps"), MemberIds.member(DEAD.peerUrl(), "traps")));
-        awaitServing(cluster);
+        awaitServing(cluster, LIVE);
         processes.get(1).close();
         var error = catchThrowableOfType(EtcdException.class, () -> etcd.observe(cluster, List.of(LIVE)));
         assertThat(error.reason()).isEqualTo(EtcdException.Reason.NO_LEADER);
@@ -197,19 +196,14 @@ final class JetcdEtcdTrapsIT {
     @Test
     void aMemberIsReachedAtAnIpv6Address() throws Exception {
         Prerequisites.require(Files.exists(Path.of("/proc/net/if_inet6")), "IPv6");
-        start("--listen-client-urls=http://0.0.0.0:23790");
-        var endpoint = new Etcd.Endpoint(LIVE.peerUrl(), "http://[::1]:23790");
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (true) {
-            try {
-                assertThat(etcd.observe(CLUSTER, List.of(endpoint)).voters()).hasSize(1);
-                return;
-            } catch (EtcdException e) {
-                if (System.nanoTime() > end) {
-                    throw e;
-                }
-            }
+        int port;
+        try (var free = new ServerSocket(0, 1, InetAddress.getByName("::1"))) {
+            port = free.getLocalPort();
         }
+        var endpoint = new Etcd.Endpoint(LIVE.peerUrl(), "http://[::1]:" + port);
+        start("m1", endpoint, "--listen-client-urls=" + endpoint.clientUrl());
+        awaitServing(CLUSTER, endpoint);
+        assertThat(etcd.observe(CLUSTER, List.of(endpoint)).voters()).hasSize(1);
     }
 
     private Membership observe() {
@@ -217,14 +211,17 @@ final class JetcdEtcdTrapsIT {
     }
 
     private void awaitServing() throws InterruptedException {
-        awaitServing(CLUSTER);
+        awaitServing(CLUSTER, LIVE);
     }
 
-    private void awaitServing(long cluster) {
+    private void awaitServing(long cluster, Etcd.Endpoint at) {
+        var address = URI.create(at.clientUrl());
+        // on a busy machine the start can take long; if it fails, this shows etcd's log
+        processes.get(processes.size() - 1).await(() -> Servers.listens(address.getHost(), address.getPort()));
         Await.within(Duration.ofSeconds(20))
                 .untilAsserted(
                         EtcdException.class,
-                        () -> assertThat(etcd.observe(cluster, List.of(LIVE)).voters())
+                        () -> assertThat(etcd.observe(cluster, List.of(at)).voters())
                                 .allMatch(Membership.Member::started));
     }
 

@@ -8,7 +8,6 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,8 +34,8 @@ final class DatabaseWriter implements AutoCloseable {
 
     DatabaseWriter(Path path) throws IOException {
         this.path = path;
-        Files.deleteIfExists(path);
         file = new RandomAccessFile(path.toFile(), "rw");
+        file.setLength(0); // an existing file keeps its permissions
     }
 
     /** Adds an entry, whose key is greater than the one before. */

@@ -42,7 +42,7 @@ public final class ReplayCommand {
         this.arguments = arguments;
         this.progress = progress;
         this.store = store;
-        this.into = Path.of(arguments.get("--into")).toAbsolutePath();
+        this.into = arguments.into();
     }
 
     public static JsonObject run(Arguments arguments, Progress progress) {
@@ -119,7 +119,7 @@ public final class ReplayCommand {
                     refuseUnlessAccepted(replayed);
                     result.addProperty("warning", replayed.verification());
                 }
-                var file = scratch.resolve("replayed.db");
+                var file = Files.createTempFile(scratch, "replayed", ".db"); // only its owner can read it
                 history.writeSnapshot(point.revision(), file);
                 progress.check();
                 Files.move(file, into, StandardCopyOption.ATOMIC_MOVE);

@@ -7,6 +7,7 @@ import io.operatorlib.etcd.internal.jobs.snapshot.store.Target;
 import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -118,6 +120,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
                 throw usage("snapshot " + arguments.get(0) + " has no option "
                         + parsed.unmatched().get(0).split("=", 2)[0]);
             }
+            requireOnePathOfKeys(spec.findOption("--keys"));
             var options = new HashMap<String, String>();
             parsed.matchedOptions()
                     .forEach(option -> options.put(
@@ -125,6 +128,17 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             return new Arguments(arguments.get(0), Map.copyOf(options), environment);
         } catch (CommandLine.ParameterException e) {
             throw usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** An unset variable of a script must not turn the encryption off, and a second option must not drop a key. */
+    private static void requireOnePathOfKeys(@Nullable OptionSpec keys) {
+        List<String> paths = keys == null ? List.of() : keys.originalStringValues();
+        if (paths.stream().anyMatch(String::isBlank)) {
+            throw usage("--keys is empty; give the path of the keys, or leave the option out for no encryption");
+        }
+        if (paths.stream().distinct().count() > 1) {
+            throw usage("--keys is given more than once; put all keys into one file or folder");
         }
     }
 
@@ -165,6 +179,15 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             throw usage("--cluster is NAMESPACE/NAME, not \"" + cluster + "\"");
         }
         return cluster;
+    }
+
+    /** The output file, as an absolute path. */
+    public Path into() {
+        var file = Path.of(get("--into")).toAbsolutePath();
+        if (Files.isDirectory(file)) {
+            throw usage("--into is a file, but " + file + " is a folder; name a file in it");
+        }
+        return file;
     }
 
     public Target target(String name) {

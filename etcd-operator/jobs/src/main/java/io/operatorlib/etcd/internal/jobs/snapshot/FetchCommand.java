@@ -60,7 +60,7 @@ public final class FetchCommand {
     }
 
     public static JsonObject run(Arguments arguments, Progress progress, Loader loader) {
-        var into = Path.of(arguments.get("--into")).toAbsolutePath();
+        var into = arguments.into();
         if (arguments.find("--endpoints").isPresent()) {
             return MemberFetch.run(arguments, progress, into);
         }

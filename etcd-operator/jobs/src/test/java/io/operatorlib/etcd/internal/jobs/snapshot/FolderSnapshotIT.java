@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -90,6 +91,22 @@ final class FolderSnapshotIT {
         var fetched = fetch(saved.text("url"));
         assertThat(fetched.result()).isEqualTo(saved.result());
         assertThat(folder.resolve("fetched.db")).hasSameBinaryContentAs(file(saved));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("fetched.db")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void anEmptyOrRepeatedPathOfKeysStoresNothing() {
+        assertThat(save("--keys", "").text("message")).startsWith("--keys is empty");
+        assertThat(save("--keys=").text("message")).startsWith("--keys is empty");
+        assertThat(save("--keys=a", "--keys=b").text("message")).startsWith("--keys is given more than once");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void refusesAFolderAsTheOutputFile() {
+        assertThat(fetch(save().text("url"), "--into=" + folder).text("message"))
+                .contains("is a folder");
     }
 
     @ParameterizedTest
@@ -136,7 +153,7 @@ final class FolderSnapshotIT {
         Files.delete(file);
         assertThat(fetch(saved.text("url")).reason()).isEqualTo("SnapshotMissing");
         assertThat(before).hasContent("what was there before");
-        assertThat(folder.resolve("fetched.db.part")).doesNotExist();
+        assertThat(folder).isDirectoryNotContaining("glob:**.part");
     }
 
     @Test

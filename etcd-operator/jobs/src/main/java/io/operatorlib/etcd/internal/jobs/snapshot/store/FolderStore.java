@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /**
  * A folder, usually on a mounted volume claim. An object is written under another name, synchronized with the disk, and then
- * renamed.
+ * renamed. So several processes may write the same object at once.
  */
 public final class FolderStore implements SnapshotStore {
     private static final String UNFINISHED = ".part";
@@ -36,7 +36,7 @@ public final class FolderStore implements SnapshotStore {
     private final Path root;
     private final boolean shared;
 
-    /** A folder of one writer, whose next attempt overwrites what a killed one has left. */
+    /** A folder whose new files only their owner can read, as a decrypted database must be. */
     public FolderStore(Path root) {
         this(root, false);
     }
@@ -46,7 +46,7 @@ public final class FolderStore implements SnapshotStore {
         this.shared = shared;
     }
 
-    /** A folder in which several processes may write the same object at once. */
+    /** A folder whose new files follow the umask, because the pods that restore them may run as another user. */
     public static FolderStore shared(Path root) {
         return new FolderStore(root, true);
     }
@@ -57,17 +57,14 @@ public final class FolderStore implements SnapshotStore {
 
     @Override
     public Upload create(String key) {
-        var part = path(key + (shared ? "." + UUID.randomUUID() : "") + UNFINISHED);
+        var target = path(key);
         try {
-            Files.createDirectories(part.getParent());
-            return new FileUpload(
-                    part,
-                    path(key),
-                    FileChannel.open(
-                            part,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.WRITE));
+            var folder = Files.createDirectories(
+                    Objects.requireNonNull(target.toAbsolutePath().getParent()));
+            var part = shared
+                    ? Files.createFile(path(key + "." + UUID.randomUUID() + UNFINISHED))
+                    : Files.createTempFile(folder, target.getFileName() + ".", UNFINISHED);
+            return new FileUpload(part, target, FileChannel.open(part, StandardOpenOption.WRITE));
         } catch (IOException e) {
             throw failed(e);
         }

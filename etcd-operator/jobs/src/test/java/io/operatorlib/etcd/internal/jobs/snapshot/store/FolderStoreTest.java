@@ -9,6 +9,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FolderStoreTest {
     @Test
+    void twoWritersOfOneFileDoNotMixTheirBytes(@TempDir Path folder) {
+        try (var first = new FolderStore(folder).create("db");
+                var second = new FolderStore(folder).create("db")) {
+            first.write(new byte[] {1, 1}, 0, 2);
+            second.write(new byte[] {2}, 0, 1);
+            first.complete();
+            assertThat(folder.resolve("db")).hasBinaryContent(new byte[] {1, 1});
+            second.complete();
+            assertThat(folder.resolve("db")).hasBinaryContent(new byte[] {2});
+        }
+    }
+
+    @Test
     void aFileThatVanishesDuringAListingHidesNoOther(@TempDir Path folder) {
         var store = new FolderStore(folder);
         store.put("db/stays", new byte[1]);

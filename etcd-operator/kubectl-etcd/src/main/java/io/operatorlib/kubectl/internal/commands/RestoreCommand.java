@@ -200,15 +200,23 @@ final class RestoreCommand extends ReplaceDataCommand {
         String name =
                 Text.or(backup, store.findContinuous().orElse(store.backup()).name());
         var spec = Doc.NONE.with("backup", name).with("to", acceptUnproven ? to.with("acceptUnproven", true) : to);
-        String after = continuous.isEmpty()
-                ? "the newest state in the store, which no continuous backup keeps up to date"
-                : "the last upload";
+        String after = store.findContinuous()
+                .map(RestoreCommand::describeLastUpload)
+                .orElse("the newest state in the store, which no continuous backup keeps up to date");
         String revision = showRevision ? preview(kubectl, cluster, store.through(name)) : "";
         return new Proposal(
                 snapshot.isEmpty() ? spec : spec.with("snapshot", snapshot),
                 describeTarget(to) + " in the store of " + name + revision,
                 "all writes after " + (to.has("latest") ? after : describeTarget(to))
                         + ", also those during the restore");
+    }
+
+    private static String describeLastUpload(Doc backup) {
+        var continuous = backup.condition("Continuous");
+        return continuous.is("status", "True")
+                ? "the last upload"
+                : "the newest state in the store, which may be old, because the continuous backup does not work ("
+                        + Text.or(continuous.text("reason"), "it has no report") + ")";
     }
 
     /** The operator checks the snapshot before it changes anything, so this needs no listing. */

@@ -85,6 +85,17 @@ class ContinuousBackupCommandsTest {
     }
 
     @Test
+    void theLatestStateIsCalledRecentOnlyWhileTheUploaderWorks() {
+        host.report("etcdbackups/steady", "Continuous", true, "UpToDate", "");
+        assertThat(host.expect(0, "restore db --dry-run --to latest")).contains("all writes after the last upload");
+
+        host.report("etcdbackups/steady", "Continuous", false, "VolumeNotShared", "");
+        assertThat(host.expect(0, "restore db --dry-run --to latest"))
+                .contains("may be old", "VolumeNotShared")
+                .doesNotContain("the last upload");
+    }
+
+    @Test
     void aRestoreToAnotherTargetIsNotFollowed() {
         host.onSleep = () -> {
             throw new Interruption();

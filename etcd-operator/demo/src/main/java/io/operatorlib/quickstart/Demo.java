@@ -24,6 +24,9 @@ public final class Demo {
     private final boolean restores;
     private final Teller teller;
 
+    /** The replicas of the operator before the demo stopped it; 0 unless it is stopped. */
+    private int stoppedReplicas;
+
     /**
      * Creates the demo.
      *
@@ -47,13 +50,26 @@ public final class Demo {
     /** Runs all chapters. */
     public void run(String manifest) throws Exception {
         install(manifest);
+        runChapters(true);
+    }
+
+    /** Runs the chapters that leave an installed operator as it is, because other clusters may depend on it. */
+    void runOnInstalledOperator() throws Exception {
+        runChapters(false);
+    }
+
+    private void runChapters(boolean mayStopOperator) throws Exception {
         create();
         killProcess();
         loseData();
         resize();
         upgrade();
         backUpAndRestore();
-        withoutOperator();
+        if (mayStopOperator) {
+            withoutOperator();
+        } else {
+            teller.chapter("Without the operator: skipped, because other clusters may need it");
+        }
         if (hasStorage()) {
             deleteByMistake();
         }
@@ -187,8 +203,7 @@ public final class Demo {
 
     Writes withoutOperator() throws Exception {
         teller.chapter("Without the operator: kubectl scale deployment etcd-operator --replicas=0");
-        int replicas = admin.operatorReplicas();
-        admin.scaleOperator(0);
+        stopOperator();
         teller.step("it is gone", STEP_LIMIT, this::operator, () -> admin.operatorPods() == 0);
         try (var writer = LoadWriter.paced("away/", () -> admin.endpoints(NAME), admin.connect(NAME))) {
             teller.step(
@@ -213,10 +228,23 @@ public final class Demo {
                     () -> writer.acknowledged() + " writes",
                     () -> wrote(writer, before + WRITES));
             var writes = writes(writer);
-            admin.scaleOperator(replicas);
+            restartOperator();
             teller.step("the operator is back", STEP_LIMIT, this::operator, admin::operatorReady);
             teller.step("it finds three healthy voters", STEP_LIMIT, this::members, () -> healthy(3));
             return writes;
+        }
+    }
+
+    private synchronized void stopOperator() {
+        stoppedReplicas = admin.operatorReplicas();
+        admin.scaleOperator(0);
+    }
+
+    /** Starts the operator again if the demo has stopped it. Any thread may call this. */
+    synchronized void restartOperator() {
+        if (stoppedReplicas > 0) {
+            admin.scaleOperator(stoppedReplicas);
+            stoppedReplicas = 0;
         }
     }
 

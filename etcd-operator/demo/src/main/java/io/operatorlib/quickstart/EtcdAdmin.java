@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.etcd.jetcd.Client;
+import io.kubernetes.client.openapi.models.V1CustomResourceDefinition;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Lease;
 import io.kubernetes.client.openapi.models.V1Namespace;
@@ -158,6 +159,20 @@ public final class EtcdAdmin {
         deletePod(member);
     }
 
+    /** Tells whether the cluster has the CRD of EtcdClusters, as it does once any etcd operator has run there. */
+    boolean hasCrd() {
+        var name = new ResourceKey("", "etcdclusters.etcd.database.coreos.com");
+        return client.find(BuiltInKinds.of(V1CustomResourceDefinition.class), name)
+                .isPresent();
+    }
+
+    /** Tells whether the operator has a ready replica in any namespace. */
+    boolean anyOperatorReady() {
+        var deployments = new ArrayList<JsonObject>();
+        client.list(ListQuery.all(BuiltInKinds.of(V1Deployment.class)).labelled("app=etcd-operator"), deployments::add);
+        return deployments.stream().anyMatch(EtcdAdmin::hasReadyReplica);
+    }
+
     /** The desired number of operator replicas. */
     public int operatorReplicas() {
         return client.find(BuiltInKinds.of(V1Deployment.class), OPERATOR)
@@ -181,7 +196,12 @@ public final class EtcdAdmin {
 
     public boolean operatorReady() {
         return client.find(BuiltInKinds.of(V1Deployment.class), OPERATOR)
-                .flatMap(deployment -> at(deployment, "status", "readyReplicas"))
+                .filter(EtcdAdmin::hasReadyReplica)
+                .isPresent();
+    }
+
+    private static boolean hasReadyReplica(JsonObject deployment) {
+        return at(deployment, "status", "readyReplicas")
                 .map(ready -> ready.getAsInt() > 0)
                 .orElse(false);
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The program behind {@code ./quickstart --on KUBECONFIG}: the demo, run on an existing cluster, in a namespace of
- * its own. The operator stays installed, for others may use it.
+ * its own. It installs the operator only on a cluster that has had none, and leaves it installed, for others may use it.
  */
 public final class OnCluster {
     private static final String NAMESPACE = "etcd-quickstart";
@@ -52,7 +52,12 @@ public final class OnCluster {
     public static void main(String[] args) throws Exception {
         TRANSPORT.setLevel(Level.WARNING); // the transport of the etcd client would write to the terminal
         var given = CommandLines.parseOrExit(new Options(), args);
-        run(given.kubeconfig, given.kubectl, given.operator, given.image, new Teller(System.out, given.live));
+        try {
+            run(given.kubeconfig, given.kubectl, given.operator, given.image, new Teller(System.out, given.live));
+        } catch (IllegalStateException e) {
+            System.err.println("quickstart: " + e.getMessage());
+            System.exit(1);
+        }
     }
 
     /** Tells the demo. */
@@ -66,9 +71,21 @@ public final class OnCluster {
         var forwards = new PortForwards(kubectl, kubeconfig, NAMESPACE);
         Runtime.getRuntime().addShutdownHook(new Thread(forwards::close, "shutdown"));
         var admin = new EtcdAdmin(KubeApis.fromKubeconfig(kubeconfig), NAMESPACE, forwards);
+        boolean installed = admin.hasCrd();
+        if (installed && !admin.anyOperatorReady()) {
+            throw new IllegalStateException("this cluster has the CRD of EtcdClusters, but no ready etcd operator."
+                    + " The demo changes no installation, so start the operator as docs/etcd-operator/install.md says");
+        }
         teller.note("everything but the operator lives in the namespace " + NAMESPACE);
         admin.open();
-        new Demo(admin, List.of(version(operator)), true, teller).run(manifest);
+        var demo = new Demo(admin, List.of(version(operator)), true, teller);
+        if (installed) {
+            teller.note("the installed operator stays as it is, with its image; it must watch that namespace");
+            demo.runOnInstalledOperator();
+        } else {
+            Runtime.getRuntime().addShutdownHook(new Thread(demo::restartOperator, "restart-operator"));
+            demo.run(manifest);
+        }
         forwards.close();
         admin.close();
         teller.chapter("The end, " + Teller.seconds(Duration.ofNanos(System.nanoTime() - begin))

@@ -46,6 +46,8 @@ class CommandLinesIT {
                 "--pods",
                 "postgres --kep",
                 "postgres --install-only",
+                "--on",
+                "--on missing-file",
                 "--on config --keep",
                 "--on config one two"
             })

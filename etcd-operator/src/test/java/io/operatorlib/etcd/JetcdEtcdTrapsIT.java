@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import com.google.common.net.InetAddresses;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import java.io.IOException;
@@ -197,7 +198,7 @@ final class JetcdEtcdTrapsIT {
     void aMemberIsReachedAtAnIpv6Address() throws Exception {
         Prerequisites.require(Files.exists(Path.of("/proc/net/if_inet6")), "IPv6");
         int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getByName("::1"))) {
+        try (var free = new ServerSocket(0, 1, InetAddresses.forString("::1"))) {
             port = free.getLocalPort();
         }
         var endpoint = new Etcd.Endpoint(LIVE.peerUrl(), "http://[::1]:" + port);

@@ -16,7 +16,6 @@ import io.operatorlib.etcd.internal.jobs.snapshot.encoding.TestKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import testsupport.Prerequisites;
 
 /** Stores made by hand, in which revision N was seen at second N. */
 final class ReplayCommandTest {
@@ -120,16 +118,6 @@ final class ReplayCommandTest {
         assertThat(readKeys()).containsExactly("k2", "k3", "k4", "k5");
         assertThat(replay("latest").number("revision")).isEqualTo(8);
         assertThat(replay("6").text("restoredTo")).isEqualTo("1970-01-01T00:00:06Z");
-    }
-
-    @Test
-    void onlyItsOwnerCanReadTheReplayedFile() throws IOException {
-        Prerequisites.require(
-                output.getFileSystem().supportedFileAttributeViews().contains("posix"), "POSIX");
-        storeSegment("a-1-4-1000-4500");
-        assertThat(replay("latest").number("revision")).isEqualTo(4);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(output.resolve("db"))))
-                .isEqualTo("rw-------");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.operatorlib.etcd.internal.jobs.snapshot.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -212,6 +213,8 @@ final class ReplayOnRealEtcdIT {
         String host = Loopback.host();
         String peer = "http://" + host + ":2380";
         var scratch = folder.resolve("scratch");
+        assertThat(Files.getPosixFilePermissions(scratch.resolve("snapshot.db")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         var etcdutl = Programs.etcd(minor).resolve("etcdutl");
         // status also checks the consistency of all pages
         var status = Command.of(etcdutl, "snapshot", "status", scratch.resolve("snapshot.db"), "--write-out=json");

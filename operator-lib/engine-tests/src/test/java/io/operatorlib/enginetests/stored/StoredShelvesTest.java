@@ -2,6 +2,10 @@ package io.operatorlib.enginetests.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.MapDifference;
+import com.google.common.collect.Maps;
+import io.operatorlib.internal.formats.OwnerRecord;
+import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
@@ -30,6 +34,7 @@ class StoredShelvesTest {
             "unknown", nameBoxes(IntStream.of(1, 2, 9)),
             "many", nameBoxes(IntStream.rangeClosed(1, 700))));
 
+    private final Map<String, Map<String, String>> storedValues = new HashMap<>();
     private final List<String> actions = new ArrayList<>();
     private final Sim sim = Sim.seeded(1);
     private final SimCluster cluster = SimCluster.in(sim, SimCluster.OPERATOR);
@@ -40,11 +45,11 @@ class StoredShelvesTest {
     }
 
     @Test
-    void noObjectIsCreatedOrDeletedAndNoResourceIsWritten() throws IOException {
+    void noObjectIsCreatedOrDeletedAndOnlyTheOwnerKeysAreAdded() throws IOException {
         start("0.5.0");
 
         assertThat(actions).isEmpty();
-        assertThat(listChangedShelves()).isEmpty();
+        assertOnlyOwnerKeysWereAdded("ready", "lost", "many", "unknown");
         assertThat(readReconciledReason("lost")).isEqualTo("ObjectLost");
         assertThat(readReconciledReason("unknown")).isEqualTo("ObjectUnknown");
     }
@@ -81,7 +86,7 @@ class StoredShelvesTest {
         boxes.put("recreated", new TreeMap<>(Map.of("box-1", "2906fbc9", "box-2", "another")));
         start("0.6.0");
 
-        assertThat(listChangedShelves()).isEmpty();
+        assertOnlyOwnerKeysWereAdded("ready", "lost", "recreated");
         assertThat(readReconciledReason("ready")).isEqualTo("Reconciled");
         assertThat(readReconciledReason("lost")).isEqualTo("ObjectLost");
         assertThat(readReconciledReason("recreated")).isEqualTo("ObjectLost");
@@ -91,6 +96,24 @@ class StoredShelvesTest {
 
         assertThat(readReconciledReason("ready")).isEqualTo("ObjectLost");
         assertThat(actions).isEmpty();
+    }
+
+    /** A new record takes two writes: one for the condition {@code Remembered}, and one for the annotations. */
+    private void assertOnlyOwnerKeysWereAdded(String... shelves) {
+        assertThat(listChangedShelves()).hasSize(2 * shelves.length).containsOnly(shelves);
+        for (String shelf : shelves) {
+            MapDifference<String, String> change =
+                    Maps.difference(Objects.requireNonNull(storedValues.get(shelf)), readValues(shelf));
+            assertThat(change.entriesOnlyOnLeft()).isEmpty();
+            assertThat(change.entriesDiffering()).isEmpty();
+            assertThat(change.entriesOnlyOnRight().keySet()).singleElement().matches(OwnerRecord::isKey);
+        }
+    }
+
+    private Map<String, String> readValues(String shelf) {
+        return cluster.get(locate(shelf))
+                .<Map<String, String>>map(found -> RememberedValues.of(found).values())
+                .orElse(Map.of());
     }
 
     private List<String> listChangedShelves() {
@@ -105,6 +128,7 @@ class StoredShelvesTest {
         cluster.create("/api/v1/namespaces", "{\"metadata\":{\"name\":\"shelves\"}}");
         cluster.create(Json.parse(ShelfOperator.CRD.json()));
         StoredFiles.put(cluster, StoredFiles.read(release + "/shelves.yaml"));
+        boxes.keySet().forEach(shelf -> storedValues.put(shelf, readValues(shelf)));
         cluster.operator(ports -> ShelfOperator.create(release.equals("0.6.0"), boxes, actions::add)
                 .start(ports.environment()));
         sim.pass(SETTLING);

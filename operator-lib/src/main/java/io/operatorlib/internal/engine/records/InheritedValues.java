@@ -6,6 +6,7 @@ import io.operatorlib.internal.engine.attempt.StepRefusedException;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.formats.ClaimsOfRecord;
 import io.operatorlib.internal.formats.DataRecords;
+import io.operatorlib.internal.formats.OwnerRecord;
 import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
@@ -68,6 +69,7 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
                 || known.values().entrySet().stream()
                         .filter(each -> !DataRecords.isRecord(each.getKey(), each.getValue())) // they name their owner
                         .map(Map.Entry::getKey)
+                        .filter(key -> !OwnerRecord.isKey(key))
                         .allMatch(key ->
                                 keptKeys.contains(key) || onClaims.contains(key) || (!moved && isCheckedAnyway(key)))
                 || childrenRestored.getAsBoolean()

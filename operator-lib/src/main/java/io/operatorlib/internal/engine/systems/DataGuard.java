@@ -45,6 +45,13 @@ record DataGuard(
         return ExternalInternals.holdsData(kind) && !deletesAll;
     }
 
+    /** Adds the record of the owner key, unless the resource has one. {@link ManagedKind} then makes no call with another key. */
+    void recordOwner(String key, Map<String, @Nullable String> changes) {
+        if (keepsRecords() && !remembered.containsKey(key)) {
+            changes.put(key, owner);
+        }
+    }
+
     /** Adds the record of a wanted object that does not exist, unless it has one. */
     void recordMissing(String name, Map<String, @Nullable String> changes) {
         if (keepsRecords() && !remembered.containsKey(format.keyOf(name))) {
@@ -161,6 +168,7 @@ record DataGuard(
     /** Empty if the resource has room for the records that it lacks. */
     static Optional<Step.RefuseExternal> refuseOverflow(Collection<String> keys, Map<String, String> annotations) {
         List<String> added = keys.stream()
+                .filter(key -> key.startsWith(DataRecords.COMMON_PREFIX))
                 .map(key -> Remembered.PREFIX + key)
                 .filter(name -> !annotations.containsKey(name))
                 .toList();

@@ -13,6 +13,7 @@ import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.external.ExternalWrite;
 import io.operatorlib.internal.external.Listing;
 import io.operatorlib.internal.formats.DataRecords;
+import io.operatorlib.internal.formats.OwnerRecord;
 import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.steps.Step;
@@ -82,6 +83,7 @@ final class KindSteps<S, T, D> {
                 .filter(host -> !remembered.containsKey(host.keyOfRecord()))
                 .ifPresent(host -> changes.put(
                         host.keyOfRecord(), host.name().apply(from.seen().resource())));
+        guard.recordOwner(OwnerRecord.keyOf(managed.system().name(), from.key()), changes);
         if (listed.containsKey(name)) {
             guard.recordListed(name, findListed(name), () -> ExternalInternals.waits(compare(object)), changes);
         } else {

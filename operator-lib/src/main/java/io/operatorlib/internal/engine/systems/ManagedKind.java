@@ -3,6 +3,7 @@ package io.operatorlib.internal.engine.systems;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
 import io.operatorlib.ActionContext;
+import io.operatorlib.ActionRejectedException;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
@@ -19,6 +20,9 @@ import io.operatorlib.internal.engine.attempt.StaleObservationException;
 import io.operatorlib.internal.engine.observe.Observer;
 import io.operatorlib.internal.engine.observe.Snapshot;
 import io.operatorlib.internal.external.Listing;
+import io.operatorlib.internal.formats.OwnerRecord;
+import io.operatorlib.internal.formats.Remembered;
+import io.operatorlib.internal.kube.ClusterName;
 import io.operatorlib.internal.queue.Shares.Share;
 import io.operatorlib.spi.Scheduler;
 import java.time.Duration;
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Makes the calls for one kind of external objects of a running controller.
  *
  * <p><b>Guarantees.</b> Each call has waited for its turn, and a write has checked the leadership afterwards. A listing begins no earlier than the system's delay after the resource's last write, or after this process
- * has first met the resource, since a former leader may just have written.
+ * has first met the resource, since a former leader may just have written. No call has another owner key than the one that the resource has recorded.
  */
 public final class ManagedKind<S, T, D> {
     /** Resources report a longer pause, and sit a shorter one out. */
@@ -341,6 +345,7 @@ public final class ManagedKind<S, T, D> {
             throw new IllegalArgumentException(
                     "the owner key for " + system.name() + " is empty, and could select the objects of others");
         }
+        checkUnchanged(owner, seen);
         Optional<NeededSecret> credentials = findSecretName(seen)
                 .map(name -> NeededSecret.find(seen, name)
                         .orElseThrow(() -> RunningCall.refuse("the Secret " + name + " does not exist: create it")));
@@ -358,6 +363,23 @@ public final class ManagedKind<S, T, D> {
                 queued);
         call.awaitTurn();
         return call;
+    }
+
+    /** With another key the resource would seem to have no objects: it would get empty ones, and its deletion would leave the real ones. */
+    private void checkUnchanged(String owner, Observed<S, T> seen) {
+        String key = OwnerRecord.keyOf(system.name(), seen.meta().key());
+        String former = seen.remembered(key).orElse(owner);
+        if (!former.equals(owner)) {
+            throw new ActionRejectedException(
+                    "OwnerKeyChanged",
+                    "the objects of this resource have the owner key " + former + ", but the operator now computes "
+                            + owner + ". Correct "
+                            + (system.needsClusterName()
+                                    ? "the name of the cluster (" + ClusterName.VARIABLE + ") or "
+                                    : "")
+                            + "the function for the key. To leave those objects and go on with the new key, remove the annotation "
+                            + Remembered.annotation(key) + " from this resource");
+        }
     }
 
     void forget(ResourceKey resource) {

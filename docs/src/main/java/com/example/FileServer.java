@@ -48,9 +48,15 @@ record FileServer(Path root) implements ExternalClient<Folder> {
 
     @Override
     public void delete(ExternalCall call, String name) throws IOException {
-        Files.deleteIfExists(root.resolve(call.owner() + name + "/NOTE"));
-        Files.deleteIfExists(root.resolve(call.owner() + name + "/ID"));
-        Files.deleteIfExists(root.resolve(call.owner() + name));
+        Path folder = root.resolve(call.owner() + name);
+        try (var files = Files.list(folder)) {
+            if (files.anyMatch(file -> !file.endsWith("NOTE") && !file.endsWith("ID"))) {
+                throw new ActionRejectedException("NotEmpty", "the folder still has files: move them away first");
+            }
+        }
+        Files.deleteIfExists(folder.resolve("NOTE"));
+        Files.deleteIfExists(folder.resolve("ID"));
+        Files.delete(folder);
     }
 }
 // endregion

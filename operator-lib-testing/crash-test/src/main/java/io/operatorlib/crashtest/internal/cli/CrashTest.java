@@ -19,8 +19,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -97,6 +95,7 @@ public final class CrashTest {
     }
 
     private int test(Options options, List<String> arguments) throws IOException, InterruptedException {
+        ReportFolder.withdrawVerdict(options.report);
         JsonObject settings = options.merge();
         var reader = new ScenarioReader(settings, options.directory(), System.getenv());
         if (settings.has(Upgrade.KEY)) {
@@ -111,7 +110,9 @@ public final class CrashTest {
                         plan -> Run.play(scenario, plan, () -> cancelled),
                         line -> err.println(Escape.terminal(line)))
                 .run(only);
-        var report = new Report(scenario, results, invocation(arguments));
+        var replay =
+                new ReplayCommand(System.getProperty("crashtest.command", "crash-test"), arguments, System.getenv());
+        var report = new Report(scenario, results, trial -> replay.write(trial.name()));
         err.println();
         out.print(report.text());
         out.flush();
@@ -139,23 +140,6 @@ public final class CrashTest {
         err.println("Details: " + options.report.resolve("report.html"));
         int withoutFindings = results.obstacle().isEmpty() ? 0 : fail(results.obstacle());
         return results.failures().isEmpty() ? withoutFindings : WRONG_STATES;
-    }
-
-    /** The command line without {@code --only}. */
-    private static List<String> invocation(List<String> arguments) {
-        var words = new ArrayList<>(List.of(System.getProperty("crashtest.command", "crash-test")));
-        for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
-            String word = rest.next();
-            if (word.equals("--only")) {
-                rest.next();
-            } else if (!word.startsWith("--only=")) {
-                words.add(word);
-            }
-            if (word.equals("--")) {
-                rest.forEachRemaining(words::add);
-            }
-        }
-        return words;
     }
 
     private int fail(String message) {

@@ -11,8 +11,6 @@ import io.operatorlib.crashtest.internal.search.Finding;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
 import io.operatorlib.crashtest.internal.search.Trial.Verdict;
-import io.operatorlib.testing.internal.local.ShellWords;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +26,6 @@ import java.util.stream.Stream;
 public record Report(Scenario scenario, Results results, Function<Trial, String> replayCommand) {
     /** Lists on the terminal end after this many items. The HTML report has all. */
     private static final int LISTED = 5;
-
-    /** @param invocation the command that started the test, without {@code --only} */
-    public Report(Scenario scenario, Results results, List<String> invocation) {
-        this(scenario, results, trial -> withOnly(invocation, trial));
-    }
 
     public String text() {
         var out = new StringBuilder();
@@ -145,12 +138,6 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
 
     String replay(Trial trial) {
         return replayCommand.apply(trial);
-    }
-
-    private static String withOnly(List<String> invocation, Trial trial) {
-        var words = new ArrayList<>(invocation);
-        words.addAll(1, List.of("--only", trial.name()));
-        return words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
     }
 
     String summary() {

@@ -18,6 +18,11 @@ public record ReportFolder(Path path) {
         return new ReportFolder(path);
     }
 
+    /** Deletes only the report that CI reads. If the input is wrong, a person still has the earlier findings and their replay commands. */
+    public static void withdrawVerdict(Path path) throws IOException {
+        Files.deleteIfExists(path.resolve("junit.xml"));
+    }
+
     public void write(Report report) throws IOException {
         String text = report.text() + Escape.terminal(report.obstacle());
         writeFiles(text, HtmlReport.render(report), JUnitReport.render(report), report.entries());

@@ -122,7 +122,7 @@ public final class ScenarioReader {
             return List.of();
         }
         Path file = settings.directory().resolve(Settings.text("known", name));
-        if (file.endsWith("findings.yaml") && Files.exists(file.resolveSibling("junit.xml"))) {
+        if (file.endsWith("findings.yaml") && Files.exists(file.resolveSibling("report.html"))) {
             throw new CannotTestException(
                     "each test overwrites " + file + "; copy its entries into a file of your own");
         }

@@ -93,6 +93,23 @@ class CrashTestIT {
     }
 
     @Test
+    void wrongInputLeavesNoEarlierVerdictForCiButKeepsTheFindings() throws IOException {
+        for (String name : List.of("junit.xml", "report.html", "findings.yaml")) {
+            Files.writeString(folder.resolve(name), "earlier");
+        }
+
+        assertThat(test(
+                        List.of("env"),
+                        "--known",
+                        folder.resolve("findings.yaml").toString()))
+                .isEqualTo(2);
+
+        assertThat(err.toString()).contains("each test overwrites");
+        assertThat(folder.resolve("junit.xml")).doesNotExist();
+        assertThat(folder.resolve("findings.yaml")).hasContent("earlier");
+    }
+
+    @Test
     void theSoundOperatorPasses() {
         int code = test(
                 java(TinyOperator.class, "sound"),

@@ -207,7 +207,7 @@ class SearchTest {
         Results results = search(scenario, plan -> "refused events");
 
         assertThat(results.complete()).isTrue();
-        assertThat(new Report(scenario, results, List.of("crash-test")).text())
+        assertThat(new Report(scenario, results, Trial::name).text())
                 .contains("Always refused, even without faults: create events (status 422)");
     }
 
@@ -215,7 +215,7 @@ class SearchTest {
     void aFaultThatTheClientMayHaveAbsorbedIsReportedAsNotChecked() throws InterruptedException {
         Scenario scenario = scenario(0, FaultKind.SERVER_ERROR);
 
-        assertThat(new Report(scenario, search(scenario, plan -> "absorbed"), List.of("crash-test")).text())
+        assertThat(new Report(scenario, search(scenario, plan -> "absorbed"), Trial::name).text())
                 .contains("may have absorbed 1 of the faults", "server-error patch gadgets a in step 0");
     }
 
@@ -288,11 +288,9 @@ class SearchTest {
             throws Exception {
         Scenario first = scenario(0, FaultKind.CONFLICT);
         new ReportFolder(folder)
-                .write(new Report(
-                        first, search(first, plan -> plan.isReference() ? "Ready" : "Stuck"), List.of("crash-test")));
+                .write(new Report(first, search(first, plan -> plan.isReference() ? "Ready" : "Stuck"), Trial::name));
         Scenario next = scenario(0, KnownFinding.read(folder.resolve("findings.yaml")), kind);
-        assertThat(new Report(next, search(next, plan -> plan.isReference() ? "Ready" : phase), List.of("crash-test"))
-                        .text())
+        assertThat(new Report(next, search(next, plan -> plan.isReference() ? "Ready" : phase), Trial::name).text())
                 .contains(text);
     }
 
@@ -348,7 +346,7 @@ class SearchTest {
         var runs = new AtomicInteger();
         Results results =
                 search(scenario, plan -> !plan.faults().isEmpty() && runs.incrementAndGet() == 1 ? "Stuck" : "Ready");
-        new ReportFolder(folder).write(new Report(scenario, results, List.of("crash-test")));
+        new ReportFolder(folder).write(new Report(scenario, results, Trial::name));
 
         assertThat(folder.resolve("report.txt"))
                 .content()
@@ -365,7 +363,7 @@ class SearchTest {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results =
                 search(scenario, plan -> Fault.format(plan.faults()).startsWith("conflict") ? "missed" : "Ready");
-        new ReportFolder(folder).write(new Report(scenario, results, List.of("crash-test")));
+        new ReportFolder(folder).write(new Report(scenario, results, Trial::name));
 
         for (String file : List.of("report.txt", "report.html", "junit.xml")) {
             assertThat(folder.resolve(file))
@@ -389,7 +387,7 @@ class SearchTest {
                         ? "Ready"
                         : Fault.format(plan.faults()).startsWith("conflict") ? "Stale" : "Failed");
 
-        assertThat(new Report(scenario, results, List.of("crash-test")).text())
+        assertThat(new Report(scenario, results, Trial::name).text())
                 .contains("1 wrong state in 2 trials")
                 .containsPattern("same cause, another symptom: conflict .*Stale")
                 .doesNotContain("same for");
@@ -399,7 +397,7 @@ class SearchTest {
     void reportsGroupFaultsAndKeepTheOperatorsTextAsText(@TempDir Path folder) throws Exception {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results = search(scenario, plan -> plan.faults().isEmpty() ? "Ready" : "<script>&\"]]>\0\33[2J\uD800");
-        new ReportFolder(folder).write(new Report(scenario, results, List.of("crash-test", "it's $HOME")));
+        new ReportFolder(folder).write(new Report(scenario, results, trial -> "crash-test 'it'\\''s $HOME'"));
 
         assertThat(folder.resolve("report.txt"))
                 .content()

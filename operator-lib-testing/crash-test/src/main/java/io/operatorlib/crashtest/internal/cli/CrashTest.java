@@ -111,7 +111,7 @@ public final class CrashTest {
                         line -> err.println(Escape.terminal(line)))
                 .run(only);
         var replay =
-                new ReplayCommand(System.getProperty("crashtest.command", "crash-test"), arguments, System.getenv());
+                new ReplayCommand(arguments, System.getProperty("crashtest.command", "crash-test"), System.getenv());
         var report = new Report(scenario, results, trial -> replay.write(trial.name()));
         err.println();
         out.print(report.text());

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param arguments those of the test
  * @param environment the variables of {@code crash-test}, in which CI systems pass their secrets
  */
-record ReplayCommand(String program, List<String> arguments, Map<String, String> environment) {
+record ReplayCommand(List<String> arguments, String program, Map<String, String> environment) {
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)(--env=)?([A-Za-z_]\\w*)=(.+)");
 
     String write(String trial) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplayCommandTest {
     private static String replay(String... arguments) {
-        return new ReplayCommand("crash-test", List.of(arguments), Map.of("TOKEN", "hunter2", "MODE", "fast"))
+        return new ReplayCommand(List.of(arguments), "crash-test", Map.of("TOKEN", "hunter2", "MODE", "fast"))
                 .write("outage in step 1");
     }
 

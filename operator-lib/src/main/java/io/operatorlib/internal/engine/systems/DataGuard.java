@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +47,9 @@ record DataGuard(
     }
 
     /** Adds the record of the owner key, unless the resource has one. {@link ManagedKind} then makes no call with another key. */
-    void recordOwner(String key, Map<String, @Nullable String> changes) {
-        if (keepsRecords() && !remembered.containsKey(key)) {
-            changes.put(key, owner);
+    void recordOwner(Supplier<String> key, Map<String, @Nullable String> changes) {
+        if (keepsRecords() && !remembered.containsKey(key.get())) {
+            changes.put(key.get(), owner);
         }
     }
 

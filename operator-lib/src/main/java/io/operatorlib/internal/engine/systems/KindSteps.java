@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.systems;
 
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1Secret;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,7 @@ final class KindSteps<S, T, D> {
     private final Listing listed;
     private final Map<String, String> remembered;
     private final DataGuard guard;
+    private final Supplier<String> keyOfOwner;
 
     /** It has a form that all releases hide from the reconciler. */
     private final String prefixOfPasswords;
@@ -65,6 +68,8 @@ final class KindSteps<S, T, D> {
         this.remembered = RememberedValues.of(from.object()).values();
         this.prefixOfPasswords =
                 Remembered.hashed("child.password", managed.system().name() + " " + kind);
+        this.keyOfOwner =
+                Suppliers.memoize(() -> OwnerRecord.keyOf(managed.system().name(), from.key()));
         String owner = managed.findOwnerKey(from.meta());
         this.guard = new DataGuard(
                 kind,
@@ -83,7 +88,7 @@ final class KindSteps<S, T, D> {
                 .filter(host -> !remembered.containsKey(host.keyOfRecord()))
                 .ifPresent(host -> changes.put(
                         host.keyOfRecord(), host.name().apply(from.seen().resource())));
-        guard.recordOwner(OwnerRecord.keyOf(managed.system().name(), from.key()), changes);
+        guard.recordOwner(keyOfOwner, changes);
         if (listed.containsKey(name)) {
             guard.recordListed(name, findListed(name), () -> ExternalInternals.waits(compare(object)), changes);
         } else {

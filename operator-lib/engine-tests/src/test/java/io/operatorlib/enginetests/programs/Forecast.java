@@ -39,6 +39,9 @@ final class Forecast {
 
     private boolean failedPodKeepsChild;
 
+    /** After a failed part, the library writes no true condition, except those of other independent parts. */
+    private boolean earlierPartMayHaveFailed;
+
     Forecast(Situation now, Model model) {
         this.now = now;
         this.model = model;
@@ -74,6 +77,7 @@ final class Forecast {
         Map<String, Part> parts = now.partsOf(controller);
         Flow flow = Flow.RUNS;
         boolean allDone = true;
+        earlierPartMayHaveFailed = false;
         for (var entry : parts.entrySet()) {
             String name = entry.getKey();
             Part part = entry.getValue();
@@ -84,6 +88,7 @@ final class Forecast {
             Flow end = now.wants(part) ? turnOn(flow, name, part) : turnOff(flow, name, part);
             ends.add(end);
             allDone &= end == Flow.RUNS;
+            earlierPartMayHaveFailed |= reportsStop && end == Flow.MAY_HAVE_STOPPED;
             flow = now.wants(part) && part.is(Option.INDEPENDENTLY) ? flow : end;
         }
         for (var entry : parts.entrySet()) {
@@ -133,7 +138,8 @@ final class Forecast {
                     part);
             return now.isAwaited(name, part) ? Flow.STOPPED : Flow.ONLY_ADDS;
         }
-        expect(!model.isMissing(name, part), "a part that nothing holds back is missing", part);
+        boolean mustReport = !earlierPartMayHaveFailed || part.is(Option.INDEPENDENTLY);
+        expect(!model.isMissing(name, part, mustReport), "a part that nothing holds back is missing", part);
         return flow;
     }
 

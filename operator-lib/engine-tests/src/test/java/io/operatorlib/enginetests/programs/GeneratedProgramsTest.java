@@ -63,6 +63,15 @@ class GeneratedProgramsTest {
                 .isEmpty();
     }
 
+    @Test
+    void aServerIsRolledOutAfterAnIndependentPartThatFails() {
+        assertThat(Trial.simulate(Program.of(Trait.PRUNES)
+                        .part(Feature.CREATED, Option.INDEPENDENTLY)
+                        .part(Feature.SERVER)
+                        .then(Move.RESTORE, Move.NEXT_VERSION)))
+                .isEmpty();
+    }
+
     @Slow
     @Test
     void programsEndInTheSameStateWithAndWithoutEachShortcut() {

@@ -251,8 +251,12 @@ final class Model {
 
     /** Tells whether the plan has a part whose result the cluster or the status lacks. */
     boolean isMissing(String name, Part part) {
+        return isMissing(name, part, true);
+    }
+
+    boolean isMissing(String name, Part part, boolean mustReport) {
         boolean planned = now.wants(part) && !(part.feature() == Feature.ROUTED && now.forbidding);
-        boolean unreported = takesTime(part) && !site.reports(name) && !site.hasFailedPod(name);
+        boolean unreported = mustReport && takesTime(part) && !site.reports(name) && !site.hasFailedPod(name);
         return planned && (!has(name, part) || lacksPassword(name) || unreported);
     }
 

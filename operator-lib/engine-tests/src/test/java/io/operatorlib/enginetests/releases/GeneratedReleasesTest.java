@@ -148,6 +148,20 @@ class GeneratedReleasesTest {
     }
 
     @Test
+    void aValueThatARollbackMovesToTheAnnotationReturnsWithTheNextUpgrade() {
+        assertThat(trials.simulate(Sequence.of()
+                        .then(Verb.ADD_VERSION)
+                        .then(Verb.ADD_FIELD, Field.TIER, 0)
+                        .then(Verb.RELEASE)
+                        .then(Verb.PROMOTE)
+                        .then(Verb.ADD_FIELD_EVERYWHERE, Field.TIER, 3)
+                        .then(Verb.RELEASE)
+                        .then(Verb.APPLY, Field.TIER, 1)
+                        .then(Verb.ROLL_BACK)))
+                .isEmpty();
+    }
+
+    @Test
     void aMigrationThatRemovesAFieldDoesNotPass() {
         var promotion = Sequence.of()
                 .then(Verb.ADD_VERSION)

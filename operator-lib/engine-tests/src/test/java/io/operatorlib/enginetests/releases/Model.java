@@ -71,6 +71,16 @@ final class Model {
         }
     }
 
+    /** Notes that a declared value has left the stored version, but only if the other version really shows it. */
+    void noteMoved(Field field, Version from, JsonObject stored, Version to, JsonObject shown) {
+        String value = valueOf(field);
+        if (!value.isEmpty()
+                && !value.equals(Cluster.text(stored, "spec", from.nameOf(field)))
+                && value.equals(Cluster.text(shown, "spec", to.nameOf(field)))) {
+            preservedIn.put(field, to.number());
+        }
+    }
+
     boolean isShownIn(Version version, Field field) {
         return version.has(field) && preservedIn.getOrDefault(field, version.number()) == version.number();
     }

@@ -381,6 +381,7 @@ final class Trial {
     private void check() {
         var models = List.of(users.model, bystander.model);
         Map<String, JsonObject> stored = cluster.list(cluster.resources(installed.hub()));
+        noteMovedValues(stored.getOrDefault(users.model.name, new JsonObject()));
         for (Version version : listUsableVersions()) {
             var resources = version.equals(installed.hub()) ? stored : cluster.list(cluster.resources(version));
             models.forEach(model -> model.checkValues(
@@ -390,6 +391,18 @@ final class Trial {
         var children = cluster.list(cluster.children());
         models.forEach(model ->
                 model.checkOperator(running, installed, stored.getOrDefault(model.name, new JsonObject()), children));
+    }
+
+    /** The write that {@link #finishRemovals} describes can be the operator's, of a status. The next upgrade must bring the value back. */
+    private void noteMovedValues(JsonObject stored) {
+        Version former = installed.version(running.hubNumber());
+        Version hub = installed.hub();
+        for (Field field : former.fields().keySet()) {
+            if (running.version(hub.number()).has(field) && !reachesStorage(former, field)) {
+                JsonObject shown = cluster.get(cluster.resources(former) + "/" + users.model.name);
+                users.model.noteMoved(field, hub, stored, former, shown);
+            }
+        }
     }
 
     /** Repeats a step until it breaks no rule. */

@@ -1,5 +1,6 @@
 package io.operatorlib.enginetests.network;
 
+import com.google.common.base.Stopwatch;
 import io.operatorlib.Kind;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiRequest.Method;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import testsupport.Await;
@@ -32,6 +34,7 @@ final class PageClients implements AutoCloseable {
     private final KubeApi api;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicLong slowestMillis = new AtomicLong();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
     PageClients(KubeApi api) {
@@ -44,6 +47,11 @@ final class PageClients implements AutoCloseable {
 
     List<String> failures() {
         return List.copyOf(failures);
+    }
+
+    /** The time of the slowest good reply since the last call. If it is near a webhook's 10 seconds, the machine is overloaded. */
+    long takeSlowestMillis() {
+        return slowestMillis.getAndSet(0);
     }
 
     /** Keeps all clients at work during a step. */
@@ -101,10 +109,13 @@ final class PageClients implements AutoCloseable {
 
     private void send(ApiRequest request) {
         requests.incrementAndGet();
+        var watch = Stopwatch.createStarted();
         try (ApiResponse response = api.send(request)) {
             String text = response.text();
             if (!response.ok() || (request.method().mutating() && !text.contains("\"admitted\":\"true\""))) {
                 failures.add(LocalTime.now(ZoneOffset.UTC) + " " + request + ": " + text.strip());
+            } else {
+                slowestMillis.accumulateAndGet(watch.elapsed().toMillis(), Math::max);
             }
         } catch (KubeApi.NoReplyException e) {
             failures.add(LocalTime.now(ZoneOffset.UTC) + " " + request + ": " + e.getMessage());

@@ -94,8 +94,8 @@ class WebhookSoakNightly {
         int failures = clients.failures().size();
         clients.workDuring(step);
         System.out.printf(
-                "%s: %d of %d requests failed%n",
-                what, clients.failures().size() - failures, clients.requests() - requests);
+                "%s: %d of %d requests failed; the slowest other one took %d ms%n",
+                what, clients.failures().size() - failures, clients.requests() - requests, clients.takeSlowestMillis());
     }
 
     private static void upgrade(PagesOnNodes nodes, PageClients clients) {

@@ -209,6 +209,9 @@ public final class Crd {
      * "spec.archive in v1", and a user removes the field by an edit in that version. If both versions have the field, give it the same
      * {@link Default} in both. Otherwise the conversion copies the new hub's default into the older version, where it counts as set.
      *
+     * <p>If the newer release has added a field of its hub to the former hub, the older release does not convert that field. The first write after
+     * the rollback, also one of the status, can then move the value into the conversion's annotation. Only the former hub shows it until you upgrade again.
+     *
      * @throws IllegalArgumentException if the number is not positive
      */
     public Crd revision(int number) {

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.operatorlib</groupId>
     <artifactId>operator-lib-parent</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>operator-lib-spring-boot-test</artifactId>

@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.operatorlib</groupId>
   <artifactId>operator-lib-bom</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>operator-lib BOM</name>
   <description>The versions of operator-lib's modules, and of the libraries whose versions must fit them. Import it.</description>

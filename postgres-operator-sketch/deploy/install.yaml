@@ -286,7 +286,7 @@ spec:
         runAsUser: 65532
       containers:
       - name: postgres-operator
-        image: "localhost/postgres-operator:0.7.0"
+        image: "localhost/postgres-operator:0.8.0-SNAPSHOT"
         env:
         - name: POD_IP
           valueFrom:

@@ -13,7 +13,7 @@ repositories {
 }
 
 dependencies {
-    implementation(platform("io.operatorlib:operator-lib-bom:0.7.0"))
+    implementation(platform("io.operatorlib:operator-lib-bom:0.8.0-SNAPSHOT"))
     implementation("io.operatorlib:operator-lib")
     runtimeOnly("ch.qos.logback:logback-classic")
     testImplementation("io.operatorlib:operator-lib-testing")

@@ -337,7 +337,7 @@ spec:
           type: RuntimeDefault
       containers:
       - name: etcd-operator
-        image: localhost/etcd-operator:0.7.0
+        image: localhost/etcd-operator:0.8.0-SNAPSHOT
         env:
         - name: POD_IP
           valueFrom:

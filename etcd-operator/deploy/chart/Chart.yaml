@@ -2,8 +2,8 @@
 apiVersion: v2
 name: "etcd-operator"
 type: application
-version: "0.7.0"
+version: "0.8.0-SNAPSHOT"
 kubeVersion: ">=1.30.0-0"
 
 description: Clusters of etcd, from one manifest each. Install it once per Kubernetes cluster.
-appVersion: 0.7.0
+appVersion: 0.8.0-SNAPSHOT

@@ -3,7 +3,7 @@ kind: CustomResourceDefinition
 metadata:
   name: etcdrestores.etcd.database.coreos.com
   annotations:
-    operatorlib.io/release: 0.7.0
+    operatorlib.io/release: "0.8.0-SNAPSHOT"
     operatorlib.io/schema-revision: "6"
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled

@@ -12,7 +12,7 @@
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>operator-lib</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -23,7 +23,7 @@
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>operator-lib-testing</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -95,7 +95,7 @@ public record ClusterSpec(
     static final long MAXIMUM_LAG = 16L << 20;
 
     /** The default image. It is not published: nodes must have loaded it. An existing cluster keeps its image. */
-    static final String IMAGE = "localhost/postgres-instance:0.7.0";
+    static final String IMAGE = "localhost/postgres-instance:0.8.0-SNAPSHOT";
 
     boolean isPaused() {
         return Boolean.TRUE.equals(paused);

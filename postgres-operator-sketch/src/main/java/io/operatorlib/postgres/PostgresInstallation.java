@@ -25,7 +25,7 @@ final class PostgresInstallation {
                 .addRulesItem(rule("", "configmaps", "get"))
                 .addRulesItem(rule("coordination.k8s.io", "leases", "get", "watch", "create", "update"));
         return Installation.defaults()
-                .image("localhost/postgres-operator:0.7.0")
+                .image("localhost/postgres-operator:0.8.0-SNAPSHOT")
                 .podTemplate(PartialPodTemplate.of(KubeYaml.read(POD).get(0)))
                 .add(instances)
                 .grant(rule("rbac.authorization.k8s.io", "clusterroles", "bind")

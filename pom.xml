@@ -41,10 +41,10 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
-    <!-- protobuf uses sun.misc.Unsafe, of which a Java of 24 or later complains; an older one knows no such option -->
-    <unsafe.allowed>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</unsafe.allowed>
+    <!-- protobuf uses sun.misc.Unsafe, of which Java complains -->
+    <unsafe.allowed>--sun-misc-unsafe-memory-access=allow</unsafe.allowed>
     <archunit.version>1.5.1</archunit.version>
     <awssdk.version>2.61.10</awssdk.version>
     <azure-blob.version>12.37.3</azure-blob.version>
@@ -330,8 +330,8 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>operator-lib builds on a JDK 17 or newer.</message>
+                  <version>[25,)</version>
+                  <message>operator-lib needs a JDK 25 or newer, but Maven runs on ${java.version}. Set JAVA_HOME to the folder of such a JDK.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.10,)</version>
@@ -501,30 +501,6 @@
                 <reportNameSuffix>large</reportNameSuffix>
                 <systemPropertyVariables>
                   <operatorlib.samples.large>true</operatorlib.samples.large>
-                </systemPropertyVariables>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-
-    <!-- Keeps processes out of the classes named *Test. Only on Java 17: on 25, System.getenv would fail too. -->
-    <profile>
-      <id>no-processes</id>
-      <activation>
-        <jdk>[17,18)</jdk>
-      </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <systemPropertyVariables>
-                  <!-- Java has no such mechanism, so each start of a process fails, with this value in the message -->
-                  <jdk.lang.Process.launchMechanism>NAME_A_TEST_THAT_STARTS_A_PROGRAM_IT_OR_E2E</jdk.lang.Process.launchMechanism>
                 </systemPropertyVariables>
               </configuration>
             </plugin>
@@ -707,12 +683,12 @@
       </build>
     </profile>
 
-    <!-- Error Prone and NullAway; -Dfast leaves them out while one works on something. -->
+    <!-- With -Dlint, as in the gate: Error Prone and NullAway. -->
     <profile>
-      <id>checks</id>
+      <id>lint</id>
       <activation>
         <property>
-          <name>!fast</name>
+          <name>lint</name>
         </property>
       </activation>
       <build>

@@ -26,7 +26,7 @@ ON_FINISHED_BUILD=(-Dmaven.main.skip -Dmaven.resources.skip -Dmdep.skip -Denforc
 
 run_tests() { # run_tests NICENESS LOG_NAME MAVEN_ARGUMENT...
   # --fail-at-end would skip the modules that depend on a failed one
-  nice -n "$1" mvn -B -ntp -Dfast "${ON_FINISHED_BUILD[@]}" -DtempDir="surefire-$2" --fail-never "${test_filter[@]}" \
+  nice -n "$1" mvn -B -ntp "${ON_FINISHED_BUILD[@]}" -DtempDir="surefire-$2" --fail-never "${test_filter[@]}" \
     -D{surefire,failsafe}".excludesFile=$PWD/$logs/excludes.txt" ${projects:+-pl "$projects" -am} "${@:3}"
   grep -aq '^\[INFO\] BUILD SUCCESS' <<< "$(tail -n 10 "$logs/$2.log")"
 }
@@ -49,11 +49,11 @@ run_scripts() { tools/check-scripts; }
 
 run_format() { nice mvn -B -ntp -q -T1 spotless:check; }
 
-run_checks() { build_and_test checks -Dfast; }
+run_checks() { build_and_test checks; }
 
-run_verify() { build_and_test verify; }
+run_verify() { build_and_test verify -Dlint; }
 
-run_build() { mvn -B -ntp -Dfast -DskipTests package; }
+run_build() { mvn -B -ntp -DskipTests package; }
 
 run_site() { nice tools/site build --compiled; }
 
@@ -74,7 +74,7 @@ run_e2e() {
 run_image() {
   local archive=etcd-operator/target/etcd-operator-image.tar
   rm -f $archive
-  mvn -B -ntp -T1 -Pimage -Dfast -Dmaven.main.skip -Dmaven.test.skip -Dmaven.resources.skip -Djib.disableUpdateChecks=true \
+  mvn -B -ntp -T1 -Pimage -Dmaven.main.skip -Dmaven.test.skip -Dmaven.resources.skip -Djib.disableUpdateChecks=true \
     -pl :etcd-operator-jobs -am package
   tools/try-image $archive
 }

@@ -34,7 +34,7 @@ jobs:
       - name: Generate, test and package a project
         if: ${{ !cancelled() }}
         run: |
-          mvn -B -q install -Dfast -DskipTests -pl :operator-lib-bom,:operator-lib-testing,:operator-lib-native,:operator-archetype -am
+          mvn -B -q install -DskipTests -pl :operator-lib-bom,:operator-lib-testing,:operator-lib-native,:operator-archetype -am
           version=$(sed -n 's/^version=//p' operator-lib/archetype/target/maven-archiver/pom.properties | tr -d '\r')
           mkdir "$RUNNER_TEMP/my projects"
           cd "$RUNNER_TEMP/my projects"

@@ -16,7 +16,7 @@ run_new_seeds() { # run_new_seeds MINUTES [GENERATOR...]
   done
   mkdir -p $logs
   echo "== building"
-  mvn -B -ntp -q -Dfast -DskipTests package
+  mvn -B -ntp -q -DskipTests package
 
   # Java answers Ctrl-C with an exit code, after which Bash would go on with the next generator.
   local interrupted=false

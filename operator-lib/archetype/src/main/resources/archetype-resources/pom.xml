@@ -6,7 +6,7 @@
   <version>${version}</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <operatorlib.version>@project.version@</operatorlib.version>
     <image>registry.example.com/${artifactId}:${project.version}</image>

@@ -16,7 +16,7 @@ final class Javac {
     /** Compiles these Java files, and those below these folders. It fails with the compiler's messages. */
     static void compile(List<Path> sources, List<Path> classPath, Path classes) {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-parameters", "-encoding", "UTF-8"));
-        arguments.addAll(List.of("--release", "17", "-cp", Jars.join(classPath), "-d", classes.toString()));
+        arguments.addAll(List.of("--release", "25", "-cp", Jars.join(classPath), "-d", classes.toString()));
         sources.stream()
                 .flatMap(source ->
                         Files.isDirectory(source) ? Jars.files(source, Integer.MAX_VALUE).stream() : Stream.of(source))

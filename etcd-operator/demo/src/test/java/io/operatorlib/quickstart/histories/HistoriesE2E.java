@@ -82,7 +82,7 @@ final class HistoriesE2E {
                             runs);
             throw new AssertionError(
                     failure.cause().getMessage()
-                            + "\n  replay: mvn -Dfast -Pe2e -DskipTests -pl :etcd-quickstart -am verify"
+                            + "\n  replay: mvn -Pe2e -DskipTests -pl :etcd-quickstart -am verify"
                             + " -Dit.test=HistoriesE2E -Dfailsafe.failIfNoSpecifiedTests=false -D" + PROPERTY
                             + ".replay="
                             + shortest,

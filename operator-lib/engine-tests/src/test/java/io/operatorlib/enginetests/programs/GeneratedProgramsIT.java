@@ -26,7 +26,7 @@ class GeneratedProgramsIT {
     private static final int AT_ONCE = 5;
 
     private static final String REPLAY =
-            "\nreplay: mvn -Dfast -Pintegration -DskipTests -pl :operator-lib-engine-tests -am verify"
+            "\nreplay: mvn -Pintegration -DskipTests -pl :operator-lib-engine-tests -am verify"
                     + " -Dit.test=GeneratedProgramsIT -Dfailsafe.failIfNoSpecifiedTests=false -Doperatorlib.programs.replay=";
 
     @Test

@@ -22,7 +22,7 @@ import testsupport.Slow;
 
 /** Generated programs in the simulation. */
 class GeneratedProgramsTest {
-    private static final String REPLAY = "\nreplay: mvn -q -Dfast -pl :operator-lib-engine-tests -am test"
+    private static final String REPLAY = "\nreplay: mvn -q -pl :operator-lib-engine-tests -am test"
             + " -Dtest=GeneratedProgramsTest -Dsurefire.failIfNoSpecifiedTests=false -Doperatorlib.programs.replay=";
 
     @Slow

@@ -31,7 +31,7 @@
     <module>operator-lib/archetype</module>
     <module>operator-lib-testing/crash-test</module>
     <module>operator-lib-testing/crash-test-shaded</module>
-    <module>docs</module>
+    <module>docs/examples</module>
     <module>etcd-operator/jobs</module>
     <module>etcd-operator/kubectl-etcd</module>
     <module>etcd-operator/demo</module>

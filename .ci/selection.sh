@@ -12,7 +12,7 @@ list_modules_of() { # list_modules_of "AREA..."
       etcd) list_modules | grep -E '^etcd-operator' ;;
       library) list_modules | grep -E '^(operator-lib(/|$)|postgres-operator-sketch|tools/compatibility)' ;;
       kit) list_modules | grep -E '^(operator-lib-testing|tools/test-support|tools/compatibility)' ;;
-      docs) echo docs ;;
+      docs) echo docs/examples ;;
     esac
   done | sort -u
 }

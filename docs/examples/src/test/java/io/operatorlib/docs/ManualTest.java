@@ -69,7 +69,7 @@ class ManualTest {
     private static List<List<String>> sources() throws IOException {
         var sources = new ArrayList<List<String>>();
         for (String folder :
-                List.of("docs/src/main/deploy", "docs/samples", "operator-lib/archetype/src/main/resources")) {
+                List.of("docs/examples/src/main/deploy", "docs/samples", "operator-lib/archetype/src/main/resources")) {
             try (Stream<Path> all = Files.walk(Checkout.ROOT.resolve(folder))) {
                 for (Path file : all.filter(Files::isRegularFile)
                         .filter(each -> !each.toString()

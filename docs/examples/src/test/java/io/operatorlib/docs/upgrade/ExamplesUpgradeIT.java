@@ -172,7 +172,7 @@ class ExamplesUpgradeIT {
                         .strip();
         return Stream.concat(
                         Stream.of(entries.split(":")).map(checkout::resolve),
-                        Stream.of(Checkout.file("docs/target/test-classes")))
+                        Stream.of(Checkout.file("docs/examples/target/test-classes")))
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     }

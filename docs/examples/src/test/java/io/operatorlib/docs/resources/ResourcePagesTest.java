@@ -27,7 +27,7 @@ class ResourcePagesTest {
 
     private static final String WRITE = "operatorlib.pages.write";
 
-    private static final String COMMAND = "mvn -q -pl :docs -am test -Dtest=ResourcePagesTest"
+    private static final String COMMAND = "mvn -q -pl :examples -am test -Dtest=ResourcePagesTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -D" + WRITE + "=true";
 
     private static final Pattern FIELD = Pattern.compile("`((?:spec|status)(?:\\.\\w+)+)`");

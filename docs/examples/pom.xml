@@ -5,9 +5,10 @@
     <groupId>io.operatorlib</groupId>
     <artifactId>operator-lib-parent</artifactId>
     <version>0.8.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>docs</artifactId>
-  <name>docs</name>
+  <artifactId>examples</artifactId>
+  <name>examples</name>
   <description>The code that the pages show, compiled and run.</description>
 
   <properties>
@@ -242,13 +243,13 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-invoker-plugin</artifactId>
             <configuration>
-              <projectsDirectory>${project.basedir}/samples</projectsDirectory>
+              <projectsDirectory>${project.basedir}/../samples</projectsDirectory>
               <pomIncludes>
                 <pomInclude>pom.xml</pomInclude>
               </pomIncludes>
               <cloneProjectsTo>${project.build.directory}/samples</cloneProjectsTo>
               <localRepositoryPath>${project.build.directory}/repository</localRepositoryPath>
-              <settingsFile>${project.basedir}/samples/settings.xml</settingsFile>
+              <settingsFile>${project.basedir}/../samples/settings.xml</settingsFile>
               <mergeUserSettings>true</mergeUserSettings>
               <scope>test</scope>
               <skipInstallation>${skipITs}</skipInstallation>

@@ -7,10 +7,8 @@ copyright: Apache License 2.0
 docs_dir: ../../docs
 site_dir: ../../target/manual
 exclude_docs: |
-  /pom.xml
+  /examples/
   /samples/
-  /src/
-  /target/
   /pictures/*
   !/pictures/*.png
   !/pictures/*.svg

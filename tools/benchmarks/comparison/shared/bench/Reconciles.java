@@ -25,7 +25,7 @@ final class Reconciles {
                     System.out.println("STAT reconciles=" + printed);
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -123,7 +123,7 @@ public final class ClusterClient {
     private <R> R call(KindRef kind, Function<KubeClient, R> requests) {
         var checked = new CheckedReplies(api, kind, timeout);
         try {
-            return requests.apply(new KubeClient(checked, new KindDiscovery(checked, List.of()), any -> true));
+            return requests.apply(new KubeClient(checked, new KindDiscovery(checked, List.of()), _ -> true));
         } catch (ApiException e) {
             var refused = new KubeApiException(e.code(), e.reason(), e.status());
             refused.initCause(e);

@@ -272,7 +272,7 @@ public final class Controller<S, T> {
     /** As {@link #polls(Class, Duration, ExternalStateSource)}, with a deadline for each poll. */
     public <E> Controller<S, T> polls(
             Class<E> type, Duration interval, Duration deadline, ExternalStateSource<S, T, E> source) {
-        return polls(type, seen -> interval, deadline, source);
+        return polls(type, _ -> interval, deadline, source);
     }
 
     /** As {@link #polls(Class, Duration, ExternalStateSource)}, with an interval that depends on the resource. */
@@ -331,7 +331,7 @@ public final class Controller<S, T> {
     public <E> Controller<S, T> pollsPods(
             Class<E> type, Duration interval, Duration deadline, PodStateSource<S, T, E> source) {
         Objects.requireNonNull(source, "source");
-        return addPoll(new DeclaredPoll<>(type, seen -> interval, deadline, new DeclaredPoll.PodState<>(source)));
+        return addPoll(new DeclaredPoll<>(type, _ -> interval, deadline, new DeclaredPoll.PodState<>(source)));
     }
 
     /**
@@ -342,7 +342,7 @@ public final class Controller<S, T> {
      */
     public <O extends KubernetesObject, E> Controller<S, T> reads(
             Class<O> kind, Class<E> type, ReferenceSource<S, T, O, E> source) {
-        return reads(kind, type, seen -> DeclaredPoll.Reads.INTERVAL, source);
+        return reads(kind, type, _ -> DeclaredPoll.Reads.INTERVAL, source);
     }
 
     /** As {@link #reads(Class, Class, ReferenceSource)}, with an interval that depends on the resource. */
@@ -406,7 +406,7 @@ public final class Controller<S, T> {
      */
     public Controller<S, T> cleanup(String finalizer, Reconciler<S, T> function) {
         var cleanup = new DeclaredCleanup<S, T>(
-                finalizer, seen -> true, Objects.requireNonNull(function), /* conditional= */ false, /* last= */ false);
+                finalizer, _ -> true, Objects.requireNonNull(function), /* conditional= */ false, /* last= */ false);
         return new Controller<>(declared.addCleanup(cleanup));
     }
 
@@ -455,7 +455,7 @@ public final class Controller<S, T> {
      */
     public Controller<S, T> cleanupNeedsSecrets(String finalizer, Function<Resource<S, T>, Set<String>> secrets) {
         return new Controller<>(
-                declared.addSecretNeed(new SecretNeed<>(finalizer, Objects.requireNonNull(secrets), resource -> true)));
+                declared.addSecretNeed(new SecretNeed<>(finalizer, Objects.requireNonNull(secrets), _ -> true)));
     }
 
     /** Lets plans {@linkplain Plan#apply(ExternalKind, String, Object) apply} the objects of an external system, and adds their cleanup. */

@@ -40,7 +40,7 @@ public final class NoProxy {
                 return InetAddresses.forString(name).equals(InetAddresses.forString(host));
             }
             return name.startsWith(".") ? host.endsWith(name) : ("." + host).endsWith("." + name);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

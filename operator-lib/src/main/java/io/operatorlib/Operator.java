@@ -372,7 +372,7 @@ public final class Operator {
     private void printDryRun() {
         try {
             prepareDryRun(OperatorEnvironment.detect()).print(OperatorProcess::print);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

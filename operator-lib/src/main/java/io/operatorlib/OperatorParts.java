@@ -85,7 +85,7 @@ abstract class OperatorParts {
     }
 
     private Crd addUse(Crd crd) {
-        return new CrdInternals(crd).withUse(findConversionTo(crd.kind()).filter(any -> policy() == CrdPolicy.APPLY));
+        return new CrdInternals(crd).withUse(findConversionTo(crd.kind()).filter(_ -> policy() == CrdPolicy.APPLY));
     }
 
     private Optional<UnaryOperator<String>> findConversionTo(Kind<?, ?> hub) {
@@ -410,7 +410,7 @@ abstract class OperatorParts {
                         name() + " has options for " + each.kind() + ", but no controller: add .controller(...)");
             }
             FieldManagers.checkForeign(name(), each.loop().adoption());
-            flags.computeIfAbsent(each.kind(), any -> new HashSet<>()).addAll(each.flags());
+            flags.computeIfAbsent(each.kind(), _ -> new HashSet<>()).addAll(each.flags());
             loops.merge(each.kind(), each.loop(), KindOptions::and);
         }
         return new EngineSettings(namespaces(), namespaceLabels(), loops, shardSettings(by), by, local, flags);

@@ -29,7 +29,7 @@ public final class PodProblem {
      * {@code ErrImagePull: no such image}. Empty if nothing is wrong.
      */
     public static Optional<String> of(V1Pod pod) {
-        return of(pod, ended -> "");
+        return of(pod, _ -> "");
     }
 
     /**

@@ -77,7 +77,7 @@ public final class Selection<K extends KubernetesObject, V> {
 
     /** What reconcilers ask by: the class, or the kind where the objects of several kinds have the same class. */
     Object name() {
-        return kind().filter(of -> seenAs == (Class<?>) type)
+        return kind().filter(_ -> seenAs == (Class<?>) type)
                 .<Object>map(Selection::name)
                 .orElse(seenAs);
     }

@@ -58,6 +58,6 @@ class InvalidNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "Example.com/pages", "example.com/", "example.com/a/b", "example.com/clean up"})
     void finalizers(String name) {
-        assertRefused("finalizer", name, () -> Controller.of(PAGE).cleanup(name, seen -> Plan.withoutStatus()));
+        assertRefused("finalizer", name, () -> Controller.of(PAGE).cleanup(name, _ -> Plan.withoutStatus()));
     }
 }

@@ -123,7 +123,7 @@ class MembersTest {
         var seen = observe(1, null, 0, "", null);
         var set = Resources.statefulSet(seen.ownedMeta("shop"), Map.of("app", "shop"), 1, new V1PodTemplateSpec());
 
-        assertThatThrownBy(() -> KEEPING.rollout(seen, set, (ring, member) -> new Drain(member)))
+        assertThatThrownBy(() -> KEEPING.rollout(seen, set, (_, member) -> new Drain(member)))
                 .hasMessageContaining("take the selector from Members.labels");
     }
 
@@ -137,14 +137,14 @@ class MembersTest {
     private static String printRoles(Members<Ring> members) {
         return Operator.named("test")
                 .controller(Controller.of(CLUSTER)
-                        .polls(Ring.class, Duration.ofMinutes(1), seen -> new Ring(Set.of()))
+                        .polls(Ring.class, Duration.ofMinutes(1), _ -> new Ring(Set.of()))
                         .manages(members)
-                        .reconcile(seen -> Plan.withoutStatus()))
+                        .reconcile(_ -> Plan.withoutStatus()))
                 .rbacManifests();
     }
 
     private static Plan<Void> plan(Members<Ring> members, Observed<Spec, Void> seen) {
-        var rollout = members.rollout(seen, build(seen, seen.spec().size()), (ring, member) -> new Drain(member));
+        var rollout = members.rollout(seen, build(seen, seen.spec().size()), (_, member) -> new Drain(member));
         return Plan.<Void>withoutStatus().apply(rollout).condition(rollout.readyCondition());
     }
 

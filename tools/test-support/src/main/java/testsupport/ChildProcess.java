@@ -98,7 +98,7 @@ public final class ChildProcess implements AutoCloseable {
     public boolean endsWithin(Duration time) {
         try {
             return process.waitFor(time.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             AssertionError failure = fail("still ran when the test was interrupted");
             Thread.currentThread().interrupt();
             throw failure;

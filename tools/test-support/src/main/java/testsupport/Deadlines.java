@@ -144,7 +144,7 @@ public final class Deadlines implements TestExecutionListener {
                 Files.writeString(file, report);
                 errors.println(
                         problem + "; see " + file.toAbsolutePath() + ". For a long run, add -D" + SECONDS + "=0");
-            } catch (IOException e) {
+            } catch (IOException _) {
                 errors.println(report);
             }
             thread.interrupt();

@@ -48,7 +48,7 @@ public final class Loopback {
     private static boolean reserve(String network) {
         try {
             return RESERVATIONS.add(new DatagramSocket(new InetSocketAddress(network + ".254", PORT)));
-        } catch (BindException inUse) {
+        } catch (BindException _) {
             return false;
         } catch (SocketException e) {
             throw new UncheckedIOException(e);

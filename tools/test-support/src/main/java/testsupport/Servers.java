@@ -60,7 +60,7 @@ public final class Servers {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), 1000);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -43,7 +43,7 @@ public final class ShareOperator {
     public static void main(String[] args) {
         var server = ExternalSystem.of(SHARE, "example.com/files", ShareOperator::prefix)
                 .kind(FOLDER, new FileServer(Path.of("target/server")))
-                .keptIf(share -> true) // a deleted Share leaves its folders on the server
+                .keptIf(_ -> true) // a deleted Share leaves its folders on the server
                 .listingDelay(Duration.ofMillis(200)) // a network file system may show a change late
                 .interval(Duration.ofSeconds(2));
         Operator.named("share-operator")

@@ -65,7 +65,7 @@ class ClientOutageTest {
         }
 
         private void write(String what, Supplier<Boolean> change) {
-            var unused = ports.effect(what, change, () -> new UncheckedIOException(new IOException("no reply")));
+            var _ = ports.effect(what, change, () -> new UncheckedIOException(new IOException("no reply")));
         }
     }
 

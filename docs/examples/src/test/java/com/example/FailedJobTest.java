@@ -68,7 +68,7 @@ class FailedJobTest {
             return reconcile(seen);
         });
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, any -> OPERATOR.controller(controller));
+            var cluster = SimCluster.running(sim, _ -> OPERATOR.controller(controller));
             SimulatedWorkloads.addTo(cluster, pod -> pod.toString().contains("typo"));
             cluster.create(SHOP, "books", new ShopSpec("typo:1"));
             sim.pass(Duration.ofMinutes(2));
@@ -79,7 +79,7 @@ class FailedJobTest {
                             summarize(shop("typo:1").owned(V1Job.class, failed).build()));
 
             simulated.clear();
-            cluster.edit(SHOP, "books", any -> new ShopSpec("importer:1"));
+            cluster.edit(SHOP, "books", _ -> new ShopSpec("importer:1"));
             sim.pass(Duration.ofMinutes(2));
             assertThat(simulated.get(0))
                     .isEqualTo(summarize(

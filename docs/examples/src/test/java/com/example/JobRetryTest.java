@@ -75,8 +75,8 @@ class JobRetryTest {
     void aFailedJobRunsEveryHalfHourUntilItSucceeds() {
         try (var sim = Sim.seeded(1)) {
             var down = new AtomicBoolean(true);
-            var cluster = SimCluster.running(sim, ports -> operator());
-            SimulatedWorkloads.addTo(cluster, pod -> down.get());
+            var cluster = SimCluster.running(sim, _ -> operator());
+            SimulatedWorkloads.addTo(cluster, _ -> down.get());
             cluster.create(SHOP, "books", new ShopSpec("shop:1"));
 
             sim.pass(Duration.ofMinutes(45));
@@ -94,7 +94,7 @@ class JobRetryTest {
     @TestFactory
     List<DynamicTest> itPassesTheRulesForJobs() {
         var scenario = ChaosScenario.ofOperator("shop", JobRetryTest::operator)
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(SHOP, "books", new ShopSpec("shop:1"))
                 .eventually("the shop is ready", cluster -> cluster.isReady(SHOP, "books"));
         List<DynamicTest> tests = Checks.tests(scenario)

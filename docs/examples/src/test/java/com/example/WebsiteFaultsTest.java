@@ -31,7 +31,7 @@ class WebsiteFaultsTest {
         return Fault.once(
                 "the Service is deleted",
                 Fault.Kind.CONFIGURATION,
-                (sim, cluster, choice) -> cluster.delete(V1Service.class, "hello"));
+                (_, cluster, _) -> cluster.delete(V1Service.class, "hello"));
     }
 
     static boolean isServed(SimCluster cluster) {

@@ -54,9 +54,9 @@ public final class EtcdOperator {
     static Operator create(Etcd etcd, OperatorImage image, boolean readsNodes, boolean servesV1beta2) {
         return Operator.named("etcd-operator")
                 .webhookServer(CustomResources.WEBHOOK)
-                .crd(CustomResources.CLUSTERS.serving(spoke -> servesV1beta2))
-                .crd(CustomResources.BACKUPS.serving(spoke -> servesV1beta2))
-                .crd(CustomResources.RESTORES.serving(spoke -> servesV1beta2))
+                .crd(CustomResources.CLUSTERS.serving(_ -> servesV1beta2))
+                .crd(CustomResources.BACKUPS.serving(_ -> servesV1beta2))
+                .crd(CustomResources.RESTORES.serving(_ -> servesV1beta2))
                 .controller(Controllers.clusters(etcd, image, readsNodes, Optional.of(Uploaders.overHttp())))
                 .options(Controllers.CLUSTER_OPTIONS)
                 .controller(Controllers.backups(image, Uploaders.overHttp()))

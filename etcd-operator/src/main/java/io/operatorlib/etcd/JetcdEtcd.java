@@ -178,7 +178,7 @@ public final class JetcdEtcd implements Etcd, AutoCloseable {
             return future.get(READ_DEADLINE.plus(SLACK).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             errors.add(Status.fromThrowable(e));
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             errors.add(Status.DEADLINE_EXCEEDED);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

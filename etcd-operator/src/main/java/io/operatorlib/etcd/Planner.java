@@ -159,7 +159,7 @@ public final class Planner {
         }
         var victim = members.stream()
                 .filter(member -> member.state() == VOTER_SERVING && !member.leader())
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .orElseThrow();
         return Quorum.mayRemoveHealthy(voters, healthy) ? move(new Move.Remove(victim)) : tooFew("remove", victim);
     }

@@ -49,6 +49,6 @@ public final class AllVersions {
     /** The conversion webhook. */
     public static Webhooks webhooks() {
         var reviews = ConversionReviews.of(CustomResources.WEBHOOK.conversions());
-        return (config, review) -> reviews.answer(review);
+        return (_, review) -> reviews.answer(review);
     }
 }

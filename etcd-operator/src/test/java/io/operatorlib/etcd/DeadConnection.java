@@ -37,7 +37,7 @@ final class DeadConnection implements AutoCloseable {
                         to.write(bytes, 0, count);
                     }
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // one side has closed the connection
             }
         }
@@ -69,7 +69,7 @@ final class DeadConnection implements AutoCloseable {
                 daemon(() -> link.copy(in, out));
                 daemon(() -> link.copy(back, answer));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // closed
         }
     }

@@ -42,7 +42,7 @@ record SimulatedEtcd(SimCluster kubernetes, EtcdModel model, ModelContainerRunti
         kubernetes.program("jobs", ports -> ClusterControllers.ofJobs(ports.kubeApi(), ports.scheduler()));
         SimulatedStorage.addTo(kubernetes);
         sim.scheduler().fork("client", new Writer(sim, model)::run);
-        sim.describing(() -> "violations: " + model.violations() + "\nprocesses: " + model.running(any -> true));
+        sim.describing(() -> "violations: " + model.violations() + "\nprocesses: " + model.running(_ -> true));
         var fixture = new SimulatedEtcd(kubernetes, model, runtime);
         kubernetes.server().observe(fixture::checkDeletion);
         return fixture;

@@ -19,7 +19,7 @@ class DeterminismIT {
 
     private static long lines(long seed) {
         var lines = new AtomicInteger();
-        play(Sim.logged(seed, line -> lines.incrementAndGet()));
+        play(Sim.logged(seed, _ -> lines.incrementAndGet()));
         return lines.get();
     }
 
@@ -56,7 +56,7 @@ class DeterminismIT {
             try {
                 ports.scheduler()
                         .sleep(Duration.ofMillis(ports.scheduler().random().nextInt(5000)));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return;
             }

@@ -105,14 +105,14 @@ class SimSchedulerTest {
             var sleeper = scheduler.fork("sleeper", () -> {
                 try {
                     scheduler.sleep(Duration.ofDays(1));
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     seen.add("interrupted at " + sim.elapsed());
                 }
                 Thread.currentThread().interrupt();
                 sim.client(new CountingServer()).send(CountingServer.POST);
                 try {
                     scheduler.sleep(Duration.ofDays(1));
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     seen.add("again");
                 }
             });
@@ -237,7 +237,7 @@ class SimSchedulerTest {
                         while (true) {
                             try {
                                 ports.scheduler().sleep(Duration.ofSeconds(1));
-                            } catch (Throwable e) {
+                            } catch (Throwable _) {
                                 // this is the mistake that is to be found
                             }
                         }
@@ -275,7 +275,7 @@ class SimSchedulerTest {
                     try {
                         ports.kubeApi().send(CountingServer.POST);
                         through.set(true);
-                    } catch (KubeApi.NoReplyException e) {
+                    } catch (KubeApi.NoReplyException _) {
                         lost.incrementAndGet();
                     }
                 }
@@ -294,7 +294,7 @@ class SimSchedulerTest {
     private static void sleep(Scheduler scheduler, Duration time) {
         try {
             scheduler.sleep(time);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -302,7 +302,7 @@ class SimSchedulerTest {
     private static void await(Scheduler.Gate gate, Duration time) {
         try {
             gate.await(gate.ticket(), time);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -122,7 +122,7 @@ public final class AgentConfig<T> {
                 poll();
                 gate.await(ticket, PERIOD);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -67,7 +67,7 @@ public final class Agents {
                 try {
                     termination.await();
                     agent.stop();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
             });

@@ -173,7 +173,7 @@ final class Converter {
     private boolean isUnchanged(Spoke spoke, JsonObject base, PreservedData others, JsonObject written) {
         try {
             return Json.equal(shown(spoke, base, others), written);
-        } catch (ConversionException e) {
+        } catch (ConversionException _) {
             return false;
         }
     }
@@ -207,7 +207,7 @@ final class Converter {
     private static boolean convertsBack(Spoke spoke, JsonObject whole, JsonObject written) {
         try {
             return Json.equal(spoke.fromHub().apply(whole), written);
-        } catch (ConversionException e) {
+        } catch (ConversionException _) {
             return false;
         }
     }
@@ -245,7 +245,7 @@ final class Converter {
         var whole = new State(stored.body(), stored.preserved().without(hub.version()));
         try {
             whole = moveToHub(List.of(spoke), whole, metadata);
-        } catch (ConversionException refused) {
+        } catch (ConversionException _) {
             // the values stay in the annotation, and the client still sees them
         }
         JsonObject shown = shown(spoke, whole.body(), whole.preserved());
@@ -279,7 +279,7 @@ final class Converter {
                     && preserveIfLossy(spoke, back, shown, others, metadata)
                             .withoutRoundTrips()
                             .same(whole.preserved().withoutRoundTrips());
-        } catch (ConversionException e) {
+        } catch (ConversionException _) {
             return false;
         }
     }

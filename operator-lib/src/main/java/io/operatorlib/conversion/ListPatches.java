@@ -98,7 +98,7 @@ record ListPatches(JsonObject json) {
         for (JsonElement entry : after) {
             if (hidden > 0 && (index == before.size() || !isSimilar(before.get(index), entry))) {
                 patch.asMap()
-                        .computeIfAbsent("+" + index, any -> new JsonArray())
+                        .computeIfAbsent("+" + index, _ -> new JsonArray())
                         .getAsJsonArray()
                         .add(entry);
                 hidden--;
@@ -124,7 +124,7 @@ record ListPatches(JsonObject json) {
             return replacement.isEmpty() ? null : replacement.get(0).deepCopy();
         }
         if (patch instanceof JsonObject parts && value instanceof JsonObject object) {
-            parts.asMap().forEach((name, part) -> object.asMap().compute(name, (any, old) -> apply(part, old)));
+            parts.asMap().forEach((name, part) -> object.asMap().compute(name, (_, old) -> apply(part, old)));
         } else if (patch instanceof JsonObject parts && value instanceof JsonArray list) {
             var all = new JsonArray();
             for (int i = 0; i <= list.size(); i++) {

@@ -57,7 +57,7 @@ final class PartialBody {
                         && Json.equal(Merge.objects(schema, partial, actual, back), body)) {
                     return partial;
                 }
-            } catch (ConversionException refused) {
+            } catch (ConversionException _) {
                 // the functions need more of the body
             }
         }

@@ -213,7 +213,7 @@ final class Placeholders {
         try {
             return fitsFormat(value, schema)
                     && SchemaObjections.to(value, schema).isEmpty();
-        } catch (PatternSyntaxException ofGo) {
+        } catch (PatternSyntaxException _) {
             return true;
         }
     }

@@ -45,7 +45,7 @@ record PreservedData(TreeMap<String, JsonObject> bodies) {
                         bodies.put(version.getKey(), body);
                     }
                 }
-            } catch (CodecException e) {
+            } catch (CodecException _) {
                 return none();
             }
         }

@@ -37,7 +37,7 @@ record RoundTrip(SchemaNode schema, SchemaNode other, UnaryOperator<JsonObject> 
     private static Optional<JsonObject> tryOn(JsonObject body, UnaryOperator<JsonObject> function) {
         try {
             return Optional.of(function.apply(body));
-        } catch (ConversionException refused) {
+        } catch (ConversionException _) {
             return Optional.empty();
         }
     }

@@ -49,7 +49,7 @@ final class Trees {
         String text = primitive.getAsString();
         try {
             return Long.valueOf(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return new BigDecimal(text);
         }
     }

@@ -79,7 +79,7 @@ final class TypedFunction implements UnaryOperator<JsonElement> {
         String field = first.invented().get(0);
         String problem = field + ": is required, because the converter fails with a placeholder for it";
         try {
-            var unused = function.apply(complete);
+            var _ = function.apply(complete);
         } catch (CodecException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -111,7 +111,7 @@ final class TypedFunction implements UnaryOperator<JsonElement> {
             return Optional.of(new Values(
                     function.apply(Objects.requireNonNull(inputs.usual())),
                     function.apply(Objects.requireNonNull(inputs.varied()))));
-        } catch (RuntimeException refused) {
+        } catch (RuntimeException _) {
             return Optional.empty();
         }
     }

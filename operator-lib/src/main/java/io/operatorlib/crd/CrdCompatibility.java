@@ -74,7 +74,7 @@ public record CrdCompatibility(List<CrdChange> changes) {
     private static Optional<JsonObject> parseJson(String text) {
         try {
             return Optional.of(Json.parse(text)).filter(object -> !object.has("items"));
-        } catch (CodecException notJson) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
     }

@@ -68,8 +68,7 @@ public final class ExtendedController<K extends KubernetesObject> {
     @SuppressWarnings("unchecked") // the key and the value are of one type
     public <C extends KubernetesObject> SharedIndexInformer<C> informer(Class<C> followed) {
         KindRef ref = followed.equals(type) ? KindRef.of(kind) : BuiltInKinds.of(followed);
-        return (SharedIndexInformer<C>)
-                informers.computeIfAbsent(followed, any -> new FollowedInformer<>(followed, ref));
+        return (SharedIndexInformer<C>) informers.computeIfAbsent(followed, _ -> new FollowedInformer<>(followed, ref));
     }
 
     /**

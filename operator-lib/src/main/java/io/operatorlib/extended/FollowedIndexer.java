@@ -54,7 +54,7 @@ final class FollowedIndexer<K extends KubernetesObject> implements Indexer<K> {
     private Optional<K> readable(StoredObject object) {
         try {
             return Optional.of(decode.apply(object));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
     }

@@ -58,7 +58,7 @@ final class FollowedInformer<K extends KubernetesObject> implements SharedIndexI
     private Optional<K> readable(@Nullable StoredObject stored) {
         try {
             return Optional.ofNullable(stored).map(this::decode);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
     }

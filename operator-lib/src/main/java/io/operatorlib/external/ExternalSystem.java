@@ -68,7 +68,7 @@ public final class ExternalSystem<S, T> {
     public static <S, T> ExternalSystem<S, T> withUniqueKeys(
             Kind<S, T> resources, String name, Function<Meta, String> owner) {
         Objects.requireNonNull(owner);
-        return create(resources, name, (cluster, meta) -> owner.apply(meta), /* needsClusterName= */ false);
+        return create(resources, name, (_, meta) -> owner.apply(meta), /* needsClusterName= */ false);
     }
 
     private static <S, T> ExternalSystem<S, T> create(

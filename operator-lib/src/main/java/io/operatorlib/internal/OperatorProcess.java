@@ -73,7 +73,7 @@ public final class OperatorProcess {
             } finally {
                 stop(name, running);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             registry.close();
@@ -103,7 +103,7 @@ public final class OperatorProcess {
         try {
             boolean ended = running.stop(STOP);
             Log.LOG.info("stopped operator={} in_order={}", operator, ended);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             interrupted = true;
         }
         if (interrupted) {

@@ -81,7 +81,7 @@ public final class RealScheduler implements Scheduler {
             throw new IllegalStateException("the thread factory of the program made no thread for " + name);
         }
         thread.setName(name);
-        thread.setUncaughtExceptionHandler((which, error) -> LOG.error("a thread died name={}", name, error));
+        thread.setUncaughtExceptionHandler((_, error) -> LOG.error("a thread died name={}", name, error));
         return thread;
     }
 
@@ -94,7 +94,7 @@ public final class RealScheduler implements Scheduler {
     private static long nanos(Duration time) {
         try {
             return Math.max(0, time.toNanos());
-        } catch (ArithmeticException tooLong) {
+        } catch (ArithmeticException _) {
             return time.isNegative() ? 0 : Long.MAX_VALUE;
         }
     }

@@ -48,7 +48,7 @@ public final class ReusedThreads implements AutoCloseable {
         try {
             pool.execute(task);
             return task;
-        } catch (RejectedExecutionException closed) {
+        } catch (RejectedExecutionException _) {
             return scheduler.fork(name, body);
         }
     }

@@ -151,8 +151,8 @@ public final class ServedOperator implements RunningOperator {
 
     private void abort() {
         try {
-            boolean unused = stop(Duration.ZERO);
-        } catch (InterruptedException interrupted) {
+            boolean _ = stop(Duration.ZERO);
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -36,8 +36,8 @@ public final class Termination implements AutoCloseable {
     private void hold(Duration patience) {
         asked.countDown();
         try {
-            boolean unused = closed.await(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
+            boolean _ = closed.await(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -49,7 +49,7 @@ public final class Termination implements AutoCloseable {
         if (asked.getCount() > 0) {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
-            } catch (IllegalStateException ending) {
+            } catch (IllegalStateException _) {
                 // the process is ending: the hook has just been released
             }
         }

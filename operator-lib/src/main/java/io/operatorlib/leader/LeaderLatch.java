@@ -90,7 +90,7 @@ public final class LeaderLatch implements LeaderTask {
             while (true) {
                 released.await(released.ticket(), WAKE_UP_AT_LATEST);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             LOG.debug("the leadership is ending");
         }
     }
@@ -102,7 +102,7 @@ public final class LeaderLatch implements LeaderTask {
                 if (held != null) {
                     released.await(ticket, WAKE_UP_AT_LATEST);
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 LOG.debug("the latch is still held");
             }
         }

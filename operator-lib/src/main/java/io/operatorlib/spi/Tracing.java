@@ -7,7 +7,7 @@ package io.operatorlib.spi;
 @FunctionalInterface
 public interface Tracing {
     /** No tracing. */
-    Tracing NONE = (controller, namespace, name) -> Trace.NONE;
+    Tracing NONE = (_, _, _) -> Trace.NONE;
 
     /** Starts the trace of one reconcile of a resource. */
     Trace reconcile(String controller, String namespace, String name);

@@ -52,7 +52,7 @@ public record Certificate(String chain, String key) {
      */
     private static final LoadingCache<String, List<X509Certificate>> PARSED = CacheBuilder.newBuilder()
             .maximumWeight(MAX_PARSED)
-            .<String, List<X509Certificate>>weigher((text, parsed) -> text.length())
+            .<String, List<X509Certificate>>weigher((text, _) -> text.length())
             .build(CacheLoader.from(text -> List.copyOf(Pem.certificates(certificateBlocks(text)))));
 
     /** What a certificate is shown as in a connection. */
@@ -184,7 +184,7 @@ public record Certificate(String chain, String key) {
         try {
             certificate.verify(authority);
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }
@@ -266,7 +266,7 @@ public record Certificate(String chain, String key) {
             signature.initVerify(known);
             signature.update(text);
             return signature.verify(signed);
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

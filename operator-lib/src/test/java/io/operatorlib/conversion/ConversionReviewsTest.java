@@ -79,7 +79,7 @@ class ConversionReviewsTest {
                     assertThat(Json.list(response, "convertedObjects")).isEmpty();
                     assertThat(Json.text(response, "result", "message")).isNotEmpty();
                 }
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 refused++;
             }
         }

@@ -22,7 +22,7 @@ class TerminationTest {
                 try {
                     waiting.countDown();
                     termination.await();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     interrupted.set(true);
                 }
                 ended.countDown();

@@ -43,7 +43,7 @@ class FencingProxyTest {
                 Socket client = echo.accept();
                 scheduler.fork("echo", () -> answer(client));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             assertThat(echo.isClosed()).isTrue();
         }
     }
@@ -71,7 +71,7 @@ class FencingProxyTest {
         try {
             socket.getOutputStream().write('x');
             return socket.getInputStream().read();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return -1;
         }
     }

@@ -97,7 +97,7 @@ final class NewPods {
     /** Copies the template of a ready pod to its claim, which outlives the pod. */
     Plan<PostgresStatus> recordTemplate(Plan<PostgresStatus> plan, String instance, PodState pod) {
         return claim(instance)
-                .filter(claim -> pod.ready())
+                .filter(_ -> pod.ready())
                 .map(claim -> annotate(plan, claim, PodTemplate.ANNOTATION, pod.template()))
                 .orElse(plan);
     }

@@ -89,7 +89,7 @@ final class ParameterCheck {
         try {
             double bytes = Quantity.fromString(declared).getNumber().doubleValue();
             return Math.abs(size.getNumber().doubleValue() - bytes) < 1; // fractions of a byte are rounded
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return false; // a mistyped size must not stop failovers
         }
     }

@@ -25,7 +25,7 @@ final class SuperuserPassword {
                 .filter(known -> !known.system().isEmpty())
                 .isPresent();
         return digest(seen)
-                .filter(any -> hasData && seen.remembered(REMEMBERED).isEmpty())
+                .filter(_ -> hasData && seen.remembered(REMEMBERED).isEmpty())
                 .map(digest -> plan.independently(part -> part.remember(REMEMBERED, digest)))
                 .orElse(plan);
     }

@@ -120,7 +120,7 @@ final class ClusterFixture {
 
     /** All instances that answer have found the Lease free. */
     ClusterFixture leaseFree() {
-        states.replaceAll((name, state) -> free(state));
+        states.replaceAll((_, state) -> free(state));
         return this;
     }
 

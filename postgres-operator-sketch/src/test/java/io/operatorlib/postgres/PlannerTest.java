@@ -24,7 +24,7 @@ class PlannerTest {
 
     @Test
     void theFirstInstanceCreatesTheDataWhileTheOthersWait() {
-        cluster.designation(designation -> Designation.first("db-1", Map.of()))
+        cluster.designation(_ -> Designation.first("db-1", Map.of()))
                 .withoutPod("db-1")
                 .withoutPod("db-2")
                 .withoutPod("db-3");
@@ -110,7 +110,7 @@ class PlannerTest {
     void thePositionOfAPrimaryThatIsFarAheadIsRecordedOnceAndCountsAfterItsLoss() {
         cluster.state("db-1", state -> ClusterFixture.at(state, 1, POSITION + (50L << 20), 0));
         var recorded = cluster.updated();
-        cluster.designation(designation -> recorded);
+        cluster.designation(_ -> recorded);
         assertThat(cluster.decide().move()).isEqualTo(new Nothing());
 
         cluster.unreachable("db-1").leaseFree();

@@ -15,13 +15,12 @@ class PostgresInstallationTest {
     @Test
     void aChangedSchemaHasANewRevision() {
         CrdRevisions.verify(
-                PostgresOperator.installed((addresses, revision, token) -> new Instances(new TreeMap<>())),
-                Path.of("crd-revisions.txt"));
+                PostgresOperator.installed((_, _, _) -> new Instances(new TreeMap<>())), Path.of("crd-revisions.txt"));
     }
 
     @Test
     void theShippedManifestIsTheGeneratedOne() throws IOException {
-        String generated = PostgresOperator.installed((addresses, revision, token) -> new Instances(new TreeMap<>()))
+        String generated = PostgresOperator.installed((_, _, _) -> new Instances(new TreeMap<>()))
                 .installManifest("--skip-crds");
         if (Boolean.getBoolean("manifest.write")) {
             Files.writeString(SHIPPED, generated);

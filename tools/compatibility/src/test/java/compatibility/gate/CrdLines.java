@@ -92,11 +92,11 @@ final class CrdLines {
             if (parts[1].startsWith("{")) {
                 specs.put(parts[0], json(line.substring(line.indexOf('{'))));
             } else if (parts[2].startsWith("{")) {
-                versions.computeIfAbsent(parts[0] + " " + parts[1], any -> new JsonObject())
+                versions.computeIfAbsent(parts[0] + " " + parts[1], _ -> new JsonObject())
                         .asMap()
                         .putAll(json(line.substring(line.indexOf('{'))).asMap());
             } else {
-                JsonObject version = versions.computeIfAbsent(parts[0] + " " + parts[1], any -> new JsonObject());
+                JsonObject version = versions.computeIfAbsent(parts[0] + " " + parts[1], _ -> new JsonObject());
                 JsonObject field = at(child(child(version, "schema"), "openAPIV3Schema"), parts[2]);
                 if (!parts[3].equals("any")) {
                     field.addProperty("type", parts[3]);
@@ -141,6 +141,6 @@ final class CrdLines {
 
     private static JsonObject child(JsonObject parent, String name) {
         Map<String, JsonElement> members = parent.asMap();
-        return members.computeIfAbsent(name, any -> new JsonObject()).getAsJsonObject();
+        return members.computeIfAbsent(name, _ -> new JsonObject()).getAsJsonObject();
     }
 }

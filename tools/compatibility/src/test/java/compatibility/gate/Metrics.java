@@ -77,7 +77,7 @@ final class Metrics {
                         .start(measured);
                 Operator.named("failing")
                         .crd(Crd.hub(SAMPLE))
-                        .controller(Controller.of(SAMPLE).reconcile(seen -> {
+                        .controller(Controller.of(SAMPLE).reconcile(_ -> {
                             throw new IllegalStateException("so that there are failures to count");
                         }))
                         .start(measured);

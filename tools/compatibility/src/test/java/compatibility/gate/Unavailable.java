@@ -7,9 +7,8 @@ final class Unavailable {
     private Unavailable() {}
 
     static <T> T of(Class<T> system) {
-        return system.cast(
-                Proxy.newProxyInstance(system.getClassLoader(), new Class<?>[] {system}, (self, method, arguments) -> {
-                    throw new IllegalStateException("the gate has no " + system.getSimpleName());
-                }));
+        return system.cast(Proxy.newProxyInstance(system.getClassLoader(), new Class<?>[] {system}, (_, _, _) -> {
+            throw new IllegalStateException("the gate has no " + system.getSimpleName());
+        }));
     }
 }

@@ -71,7 +71,7 @@ final class Jars {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.find(folder, depth, (file, attributes) -> attributes.isRegularFile())) {
+        try (Stream<Path> files = Files.find(folder, depth, (_, attributes) -> attributes.isRegularFile())) {
             return files.sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

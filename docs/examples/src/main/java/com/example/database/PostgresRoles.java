@@ -60,7 +60,7 @@ final class PostgresRoles implements ExternalClient<Role> {
 
     private static void configure(Sql sql, String name, Role wanted) throws SQLException {
         sql.run("ALTER ROLE %I CONNECTION LIMIT " + wanted.connections(), name);
-        for (String group : sql.query(GROUPS, row -> "", name).keySet()) {
+        for (String group : sql.query(GROUPS, _ -> "", name).keySet()) {
             sql.run("REVOKE %I FROM %I", group, name);
         }
         if (!wanted.memberOf().isEmpty()) {

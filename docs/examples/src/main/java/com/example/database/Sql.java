@@ -79,7 +79,7 @@ record Sql(Connection connection) implements AutoCloseable {
     void run(String template, String... texts) throws SQLException {
         String[] parameters =
                 Stream.concat(Stream.of(template), Stream.of(texts)).toArray(String[]::new);
-        var formatted = query("SELECT format(?" + ", ?::text".repeat(texts.length) + ")", row -> "", parameters);
+        var formatted = query("SELECT format(?" + ", ?::text".repeat(texts.length) + ")", _ -> "", parameters);
         try (var statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
             statement.execute(formatted.keySet().iterator().next());

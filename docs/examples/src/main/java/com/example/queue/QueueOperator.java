@@ -103,7 +103,7 @@ final class QueueOperator {
                 .crd(Crd.hub(QUEUE))
                 .controller(Controller.of(QUEUE)
                         .owns(V1Secret.class)
-                        .handles(IssueToken.class, (action, seen, context) -> storeToken(seen, context, broker))
+                        .handles(IssueToken.class, (_, seen, context) -> storeToken(seen, context, broker))
                         .reconcile(seen -> seen.owned(V1Secret.class).isEmpty()
                                 ? Plan.of(new QueueStatus(false)).run(new IssueToken())
                                 : Plan.of(new QueueStatus(true))));

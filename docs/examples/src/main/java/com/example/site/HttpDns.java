@@ -34,7 +34,7 @@ final class HttpDns implements Dns {
 
     @Override
     public void delete(String host, Duration timeout) throws IOException, InterruptedException {
-        var unused = send(request(host, timeout).DELETE());
+        var _ = send(request(host, timeout).DELETE());
     }
 
     private HttpRequest.Builder request(String host, Duration timeout) {

@@ -80,7 +80,7 @@ final class PlanExamples {
     // region while-deleted
     static Controller<SiteSpec, SiteStatus> reportingDeletion(Controller<SiteSpec, SiteStatus> controller) {
         var deleting = Condition.ready(false, "Deleting", "the Site is being deleted");
-        return controller.whileDeleted(seen -> Plan.<SiteStatus>withoutStatus().condition(deleting));
+        return controller.whileDeleted(_ -> Plan.<SiteStatus>withoutStatus().condition(deleting));
     }
     // endregion
 

@@ -171,7 +171,7 @@ public final class SiteOperator {
                         seen -> dns.get(seen.spec().host()))
                 // endregion
                 // region performs
-                .handles(DnsChange.class, (change, seen, context) -> changeDns(dns, change, context))
+                .handles(DnsChange.class, (change, _, context) -> changeDns(dns, change, context))
                 // endregion
                 // region cleanup
                 .cleanup("example.com/dns-record", SiteOperator::unregister)

@@ -73,7 +73,7 @@ final class WatchExamples {
         return controller.reads(
                 V1Secret.class,
                 DnsToken.class,
-                (site, secrets) -> secrets.apply("dns")
+                (_, secrets) -> secrets.apply("dns")
                         .map(DnsToken::of)
                         .orElseThrow(() -> new IllegalStateException("create the Secret dns with the key token")));
     }
@@ -83,7 +83,7 @@ final class WatchExamples {
     static Controller<SiteSpec, SiteStatus> keepingToken(Controller<SiteSpec, SiteStatus> controller) {
         return controller
                 .cleanup("example.com/dns-record", WatchExamples::unregisterIfPossible)
-                .cleanupNeedsSecrets("example.com/dns-record", site -> Set.of("dns"));
+                .cleanupNeedsSecrets("example.com/dns-record", _ -> Set.of("dns"));
     }
     // endregion
 

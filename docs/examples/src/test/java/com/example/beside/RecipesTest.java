@@ -48,12 +48,12 @@ class RecipesTest {
             var seenByAction = new ArrayList<WorkerStatus>();
             var cluster = SimCluster.running(
                     sim,
-                    ports -> Operator.named("workers")
+                    _ -> Operator.named("workers")
                             .crd(Crd.hub(Recipes.WORKER))
                             .controller(Controller.of(Recipes.WORKER)
                                     .handles(
                                             Recipes.Resize.class,
-                                            (action, seen, context) -> seenByAction.add(
+                                            (_, seen, _) -> seenByAction.add(
                                                     seen.status().orElseThrow()))
                                     .reconcile(Recipes::reconcile)));
             sim.pass(Duration.ofSeconds(30));

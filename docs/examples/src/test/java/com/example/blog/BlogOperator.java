@@ -46,7 +46,7 @@ final class BlogOperator {
                 .controller(Controller.of(BLOG)
                         .owns(V1Deployment.class)
                         .owns(V1Service.class)
-                        .cleanup("blogs.example.com/finalizer", seen -> Plan.withoutStatus())
+                        .cleanup("blogs.example.com/finalizer", _ -> Plan.withoutStatus())
                         .reconcile(BlogOperator::reconcile))
                 .options(ControllerOptions.of(BLOG)
                         .adoptFieldsOf("blogreconciler", "fabric8-kubernetes-client")

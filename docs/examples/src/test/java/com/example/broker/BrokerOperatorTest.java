@@ -36,7 +36,7 @@ class BrokerOperatorTest {
 
     @BeforeEach
     void startTheOperator() {
-        SimulatedWorkloads.addTo(cluster, pod -> false);
+        SimulatedWorkloads.addTo(cluster, _ -> false);
         cluster.operator(ports -> BrokerOperator.operator().start(ports.environment()));
         sim.pass(SOON);
     }

@@ -68,7 +68,7 @@ class HostedTopicsTest {
         var topics = ExternalSystem.withUniqueKeys(TOPIC, "example.com/topics", topic -> topic.name())
                 .hostedBy(BROKER, topic -> topic.spec().broker(), "example.com/broker")
                 .kind(SETTINGS, client)
-                .keptIf(topic -> true);
+                .keptIf(_ -> true);
         var controller = Controller.of(TOPIC)
                 .manages(topics)
                 .reconcile(seen -> Plan.of(new TopicStatus())
@@ -83,7 +83,7 @@ class HostedTopicsTest {
     void aTopicIsCreatedAtTheAddressOfItsBrokerAndDoesNotReturnEmpty() {
         try (var sim = Sim.seeded(1)) {
             var brokers = new TreeMap<String, Settings>();
-            var cluster = SimCluster.running(sim, ports -> operator(new Topics(brokers)));
+            var cluster = SimCluster.running(sim, _ -> operator(new Topics(brokers)));
             SimulatedWorkloads.addTo(cluster);
             sim.pass(Duration.ofMinutes(1));
             cluster.create("/api/v1/namespaces/default/secrets", """

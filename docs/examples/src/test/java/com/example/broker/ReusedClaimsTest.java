@@ -52,16 +52,16 @@ class ReusedClaimsTest {
         var container = new V1Container().name("mirror").image("mirror:1");
         var pods = new V1PodTemplateSpec().spec(new V1PodSpec().addContainersItem(container));
         var set = Resources.statefulSet(service, seen.spec().size(), pods, claim);
-        var members = MEMBERS.rollout(seen, set, (registered, member) -> new Unregister(member));
+        var members = MEMBERS.rollout(seen, set, (_, member) -> new Unregister(member));
         return Plan.of(new MirrorStatus()).apply(service).apply(members).condition(members.readyCondition());
     }
 
     private static Operator operator(Set<Integer> registry) {
         var controller = Controller.of(MIRROR)
                 .owns(V1Service.class)
-                .polls(Registered.class, Duration.ofMinutes(1), seen -> new Registered(new TreeSet<>(registry)))
+                .polls(Registered.class, Duration.ofMinutes(1), _ -> new Registered(new TreeSet<>(registry)))
                 .manages(MEMBERS)
-                .handles(Unregister.class, (action, seen, context) -> registry.remove(action.member()))
+                .handles(Unregister.class, (action, _, _) -> registry.remove(action.member()))
                 .reconcile(ReusedClaimsTest::reconcile);
         return Operator.named("mirror-operator").crd(Crd.hub(MIRROR)).controller(controller);
     }
@@ -70,7 +70,7 @@ class ReusedClaimsTest {
     void aNewMemberStartsOnTheClaimOfTheFormerOne() {
         try (var sim = Sim.seeded(1)) {
             var registry = new TreeSet<>(Set.of(0, 1));
-            var cluster = SimCluster.running(sim, ports -> operator(registry));
+            var cluster = SimCluster.running(sim, _ -> operator(registry));
             SimulatedWorkloads.addTo(cluster);
             SimulatedStorage.addTo(cluster);
             sim.pass(A_WHILE);
@@ -78,11 +78,11 @@ class ReusedClaimsTest {
             sim.pass(A_WHILE);
             String claim = identifySecondClaim(cluster);
 
-            cluster.edit(MIRROR, "files", spec -> new MirrorSpec(1));
+            cluster.edit(MIRROR, "files", _ -> new MirrorSpec(1));
             sim.pass(A_WHILE);
             assertThat(registry).containsExactly(0);
             assertThat(cluster.list(V1Pod.class)).hasSize(1);
-            cluster.edit(MIRROR, "files", spec -> new MirrorSpec(2));
+            cluster.edit(MIRROR, "files", _ -> new MirrorSpec(2));
             sim.pass(A_WHILE);
 
             assertThat(cluster.list(V1Pod.class)).hasSize(2);

@@ -19,7 +19,7 @@ class CacheChaosTest {
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
         var scenario = ChaosScenario.ofOperator("cache", CacheOperator::operator)
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(
                         KIND,
                         "sessions",

@@ -72,7 +72,7 @@ final class BackendOperator {
         var aws = ExternalSystem.of(BACKEND, "example.com/aws", (cluster, meta) -> cluster + "/backends/" + meta.key())
                 .kind(QUEUE, new SqsQueues(sqs))
                 .kind(CACHE, new DaxCaches(dax))
-                .keptIf(backend -> false)
+                .keptIf(_ -> false)
                 .interval(interval)
                 .listingDelay(listingDelay);
         return Operator.named("backend-operator")

@@ -20,14 +20,14 @@ class DatabaseChaosTest {
     Stream<DynamicTest> itPassesAllChecks() {
         // region external-scenario
         var scenario = ChaosScenario.ofFixture("database", World::in, World::cluster)
-                .setup((sim, world, choice) -> SimulatedWorkloads.addTo(world.cluster()))
+                .setup((_, world, _) -> SimulatedWorkloads.addTo(world.cluster()))
                 .given("{apiVersion: v1, kind: Secret, metadata: {name: admin}, stringData: {user: postgres}}")
                 .given(DATABASE, "shop", new DatabaseSpec("admin", null, 10, "s3://backups", true))
                 .edit(
                         "more connections",
                         DATABASE,
                         "shop",
-                        spec -> new DatabaseSpec("admin", null, 20, "s3://archive", true))
+                        _ -> new DatabaseSpec("admin", null, 20, "s3://archive", true))
                 .eventually(
                         "the database exists while its resource does",
                         world -> world.cluster().get(DATABASE, "shop").isPresent()

@@ -163,7 +163,7 @@ class DatabaseOperatorTest {
                 .findFirst()
                 .orElseThrow();
 
-        cluster.edit(DATABASE, "shop", spec -> SPEC);
+        cluster.edit(DATABASE, "shop", _ -> SPEC);
 
         awaitBackupOfExistingData();
         assertAllIsGone();

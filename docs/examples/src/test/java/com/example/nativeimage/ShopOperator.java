@@ -145,9 +145,9 @@ final class ShopOperator {
                         .owns(V1Deployment.class)
                         .owns(V1Service.class)
                         .owns(V1Secret.class)
-                        .polls(Address.class, Duration.ofMinutes(1), seen -> new Address(List.of("a")))
-                        .handles(Register.class, (action, seen, context) -> System.out.println("registered " + action))
-                        .cleanup("example.com/shop", seen -> Plan.withoutStatus())
+                        .polls(Address.class, Duration.ofMinutes(1), _ -> new Address(List.of("a")))
+                        .handles(Register.class, (action, _, _) -> System.out.println("registered " + action))
+                        .cleanup("example.com/shop", _ -> Plan.withoutStatus())
                         .reconcile(ShopOperator::reconcile));
     }
 }

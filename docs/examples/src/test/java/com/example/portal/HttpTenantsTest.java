@@ -21,7 +21,7 @@ class HttpTenantsTest {
         server.createContext("/default/id/tenants/", exchange -> {
             String path = exchange.getRequestURI().getPath();
             byte[] body = switch (exchange.getRequestMethod()) {
-                case "PUT" -> stored.merge(path, exchange.getRequestBody().readAllBytes(), (old, fresh) -> fresh);
+                case "PUT" -> stored.merge(path, exchange.getRequestBody().readAllBytes(), (_, fresh) -> fresh);
                 case "DELETE" -> stored.remove(path);
                 default -> stored.get(path);
             };

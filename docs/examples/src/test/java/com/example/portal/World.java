@@ -86,7 +86,7 @@ record World(SimCluster cluster, Map<String, String> tenants) {
         @Override
         public void change(Access access, Change change, Duration timeout) {
             String key = access.toString();
-            var unused = ports.effect(
+            var _ = ports.effect(
                     change + " " + key,
                     () -> change instanceof Change.Put put ? tenants.put(key, put.displayName()) : tenants.remove(key),
                     () -> new UncheckedIOException(new IOException("no reply")));

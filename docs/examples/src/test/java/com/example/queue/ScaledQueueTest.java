@@ -41,7 +41,7 @@ class ScaledQueueTest {
     @Test
     void theSchemaRefusesAScaleDownThatNoWebhookSees() {
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, ports -> operator());
+            var cluster = SimCluster.running(sim, _ -> operator());
             sim.pass(Duration.ofMinutes(1));
             cluster.create(SCALED, "orders", new Spec(3, "events"));
 

@@ -22,7 +22,7 @@ class RemoteSiteChaosTest {
         var scenario = ChaosScenario.ofFixture("remote-site", World::in, World::hub)
                 .given(World.KUBECONFIG)
                 .given(SITE, "shop", new RemoteSiteSpec("east", "default", "hello", "web:1", 1))
-                .edit("another text", SITE, "shop", any -> new RemoteSiteSpec("east", "default", "bye", "web:2", 2))
+                .edit("another text", SITE, "shop", _ -> new RemoteSiteSpec("east", "default", "bye", "web:2", 2))
                 .edit("no pods", SITE, "shop", spec -> new RemoteSiteSpec("east", "default", spec.text(), "web:2", 0))
                 .eventually("the other cluster has what the site declares", RemoteSiteChaosTest::isAsDeclared);
         return Checks.tests(

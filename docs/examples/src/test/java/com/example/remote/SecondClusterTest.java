@@ -62,13 +62,13 @@ class SecondClusterTest {
         await("it waits", () -> reports(world, "not all replicas are ready"));
         assertThat(hub.isReady(SITE, "shop")).isFalse();
 
-        hub.edit(SITE, "shop", any -> spec("web:1", 2));
+        hub.edit(SITE, "shop", _ -> spec("web:1", 2));
         await("another image ends the wait", () -> hub.isReady(SITE, "shop") && reports(world, "\"readyReplicas\":2"));
 
         World.patch(world.other(), "/api/v1/namespaces/default/configmaps/shop", "{'data':{'index.html':'by hand'}}");
         await("the page is repaired", () -> world.text().equals(Optional.of("hello")));
 
-        hub.edit(SITE, "shop", any -> spec("web:1", 0));
+        hub.edit(SITE, "shop", _ -> spec("web:1", 0));
         await("the Deployment is pruned", () -> world.replicas() == 0);
         assertThat(world.text()).hasValue("hello");
 
@@ -98,7 +98,7 @@ class SecondClusterTest {
         var down = new AtomicBoolean();
         SimCluster hub = SimCluster.running(
                 sim,
-                any -> RemoteLoginOperator.operator(kubeconfig -> {
+                _ -> RemoteLoginOperator.operator(_ -> {
                     if (down.get()) {
                         throw new KubeApi.NoReplyException("no reply");
                     }

@@ -33,7 +33,7 @@ record World(SimCluster hub, KubeApi other) {
     static World in(Sim sim) {
         // region remote-world
         KubeApi other = startPodsAtOnce(ApiServer.create(sim.scheduler()).as(Caller.ADMIN));
-        Function<String, KubeApi> connect = any -> other;
+        Function<String, KubeApi> connect = _ -> other;
         var pages = SimulatedKind.of(sim, PAGE, RemoteSiteOperator.pages(connect));
         var webs = SimulatedKind.of(sim, WEB, RemoteSiteOperator.webs(connect));
         var hub =

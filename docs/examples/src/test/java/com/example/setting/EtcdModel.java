@@ -17,7 +17,7 @@ final class EtcdModel {
     void addTo(SimCluster cluster) {
         SimulatedWorkloads.addTo(cluster);
         cluster.onExec(this::run);
-        cluster.onLog((pod, container) -> "starting\n");
+        cluster.onLog((_, _) -> "starting\n");
     }
 
     Optional<CommandResult> run(V1Pod pod, PodCommand command) {
@@ -31,7 +31,7 @@ final class EtcdModel {
     }
 
     Map<String, String> keys(V1Pod pod) {
-        return byPod.computeIfAbsent(pod.getMetadata().getUid(), uid -> new HashMap<>());
+        return byPod.computeIfAbsent(pod.getMetadata().getUid(), _ -> new HashMap<>());
     }
 }
 // endregion

@@ -88,8 +88,8 @@ final class LongCommands {
                                 Boolean.class,
                                 Duration.ofHours(1),
                                 PATIENCE,
-                                (seen, pods) -> listStarts().contains("first") || run(pods, "poll", 30))
-                        .handles(Drain.class, PATIENCE, (action, seen, context) -> {
+                                (_, pods) -> listStarts().contains("first") || run(pods, "poll", 30))
+                        .handles(Drain.class, PATIENCE, (_, seen, context) -> {
                             run(context.pods(), seen.spec().text(), 30);
                             run(context.pods(), "after", 0);
                         })

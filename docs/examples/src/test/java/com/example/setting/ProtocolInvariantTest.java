@@ -24,7 +24,7 @@ class ProtocolInvariantTest {
     // region protocol-invariant
     record World(SimCluster cluster, List<String> verbs) {
         static World in(Sim sim, Supplier<Operator> operator) {
-            var world = new World(SimCluster.running(sim, ports -> operator.get()), new ArrayList<>());
+            var world = new World(SimCluster.running(sim, _ -> operator.get()), new ArrayList<>());
             var etcd = new EtcdModel();
             etcd.addTo(world.cluster);
             world.cluster.onExec((pod, command) -> {
@@ -59,7 +59,7 @@ class ProtocolInvariantTest {
     void anOperatorThatWritesBlindlyFails() {
         var blind = Controller.of(SETTING)
                 .handles(SettingOperator.Put.class, SettingOperator::put)
-                .reconcile(seen -> Plan.of(new SettingOperator.SettingStatus(true))
+                .reconcile(_ -> Plan.of(new SettingOperator.SettingStatus(true))
                         .runOnce("put", "1", new SettingOperator.Put("color", 1)));
 
         assertThatThrownBy(() -> play(() -> Operator.named("blind")

@@ -17,10 +17,10 @@ class SettingChaosTest {
     @TestFactory
     Stream<DynamicTest> itPassesAllChecks() {
         var scenario = ChaosScenario.ofOperator("setting", SettingOperator::operator)
-                .setup((sim, cluster, choice) -> new EtcdModel().addTo(cluster))
+                .setup((_, cluster, _) -> new EtcdModel().addTo(cluster))
                 .given(SettingContract.POD.formatted("store"))
                 .given(SETTING, "color", new SettingSpec("store", "etcd", "red"))
-                .edit("another value", SETTING, "color", spec -> new SettingSpec("store", "etcd", "blue"))
+                .edit("another value", SETTING, "color", _ -> new SettingSpec("store", "etcd", "blue"))
                 .eventually("the values are stored", cluster -> cluster.isReady(SETTING, "color"));
         return Checks.tests(
                 scenario, Chaos.of(Integer.getInteger(Chaos.SEEDS, 1)).every(5));

@@ -186,7 +186,7 @@ abstract class SettingContract {
         await("etcd answers", () -> {
             try {
                 return get(key(name), "started").isEmpty();
-            } catch (PodClientException e) {
+            } catch (PodClientException _) {
                 return false;
             }
         });

@@ -21,17 +21,17 @@ import testsupport.LargeOnly;
 @LargeOnly
 class SettingOperatorTest extends SettingContract {
     private final Sim sim = Sim.seeded(1);
-    private final SimCluster cluster = SimCluster.running(sim, ports -> SettingOperator.operator());
+    private final SimCluster cluster = SimCluster.running(sim, _ -> SettingOperator.operator());
     private final KubeApi admin = sim.client(cluster.server().as(Caller.ADMIN));
     private final EtcdModel etcd = new EtcdModel();
 
     @RegisterExtension // runs after the contract's own cleanup
-    final AfterEachCallback end = context -> sim.close();
+    final AfterEachCallback end = _ -> sim.close();
 
     SettingOperatorTest() {
         SimulatedWorkloads.addTo(cluster);
         cluster.onExec(this::misbehave);
-        cluster.onLog((pod, container) -> "starting\nno space\n");
+        cluster.onLog((_, _) -> "starting\nno space\n");
     }
 
     private Optional<CommandResult> misbehave(V1Pod pod, PodCommand command) {

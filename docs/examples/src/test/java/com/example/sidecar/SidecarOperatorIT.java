@@ -129,7 +129,7 @@ class SidecarOperatorIT {
 
     private static JsonObject simulate() {
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, ports -> SidecarOperator.operator());
+            var cluster = SimCluster.running(sim, _ -> SidecarOperator.operator());
             cluster.create(parse(PodUser.SETTINGS));
             return cluster.create(parse(PodUser.pod("generateName: web-, " + LABELLED)));
         }

@@ -61,8 +61,7 @@ class SidecarOperatorTest {
 
     @Test
     void theRulesHoldWithTheGeneratedRolesAndAnOutageBlocksOnlySelectedObjects() {
-        var cluster =
-                SimCluster.running(sim, ports -> SidecarOperator.operator().admission(GuardedConfigMaps.WEBHOOK));
+        var cluster = SimCluster.running(sim, _ -> SidecarOperator.operator().admission(GuardedConfigMaps.WEBHOOK));
         PodUser user = connect(cluster);
         user.create(parse("{apiVersion: v1, kind: Namespace, metadata: {name: sidecar-operator}}"));
         user.checkRegistered();
@@ -72,7 +71,7 @@ class SidecarOperatorTest {
         guarded.checkRules();
 
         for (AdmissionPhase phase : AdmissionPhase.values()) {
-            cluster.server().webhook("https://in-process.invalid/" + OWN + phase.path(), review -> "no answer");
+            cluster.server().webhook("https://in-process.invalid/" + OWN + phase.path(), _ -> "no answer");
         }
         assertThat(user.checkOutage(pod)).noneMatch(PodUser::hasSidecar);
         guarded.checkOutage();
@@ -80,7 +79,7 @@ class SidecarOperatorTest {
 
     @Test
     void theServerReinvokesTheWebhookAfterAnotherOne() {
-        var cluster = SimCluster.running(sim, ports -> SidecarOperator.operator());
+        var cluster = SimCluster.running(sim, _ -> SidecarOperator.operator());
         var mesh = new AdmissionRules("z-mesh", List.of(Injectors.MESH), List.of(), Map.of());
         String url = "https://in-process.invalid/mesh";
         cluster.server()
@@ -155,8 +154,8 @@ class SidecarOperatorTest {
 
     @Test
     void onlyPodsOfTheWatchedNamespacesGetTheSidecar() {
-        PodUser user = connect(
-                SimCluster.running(sim, ports -> SidecarOperator.operator().namespaces(List.of("shop"))));
+        PodUser user =
+                connect(SimCluster.running(sim, _ -> SidecarOperator.operator().namespaces(List.of("shop"))));
         user.create(parse(PodUser.SETTINGS.replace("default", "shop")));
         assertThat(user.createPod("namespace: shop, name: a, " + LABELLED)).matches(PodUser::hasSidecar);
         assertThat(PodUser.hasSidecar(user.createPod("namespace: default, name: a, " + LABELLED)))

@@ -70,7 +70,7 @@ class BannerAgentTest {
     private static void run(BannerAgent agent) {
         try {
             agent.run();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -78,7 +78,7 @@ class BannerAgentTest {
     @Test
     void theControllerAsksTheAgentsOfTheSite() throws Exception {
         var controller = BannerExamples.withAgents(Controller.of(SiteOperator.SITE), new Agents(BannerAgent.PORT))
-                .reconcile(any -> Plan.withoutStatus());
+                .reconcile(_ -> Plan.withoutStatus());
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
                 .build();
         var source = (DeclaredPoll.State<SiteSpec, SiteStatus>)

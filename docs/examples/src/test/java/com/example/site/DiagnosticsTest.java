@@ -63,7 +63,7 @@ class DiagnosticsTest {
                     assertThat(ended).isTrue();
                     cluster.patch(SITES + "/hello", "{\"spec\": {\"replicas\": 3}}");
                     changes.complete(operator.dryRun(ports.environment(), SOON));
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
             });

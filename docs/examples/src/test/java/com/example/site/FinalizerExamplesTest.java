@@ -29,9 +29,9 @@ class FinalizerExamplesTest {
     private String answer = "hello.default.svc.cluster.local";
 
     private final Controller<SiteSpec, SiteStatus> sites = Controller.of(SITE)
-            .polls(DnsRecord.class, Duration.ofMinutes(1), seen -> new DnsRecord(answer))
-            .handles(DnsChange.class, (change, seen, context) -> unregistered.add(change.host()))
-            .reconcile(seen -> Plan.of(new SiteStatus(0)));
+            .polls(DnsRecord.class, Duration.ofMinutes(1), _ -> new DnsRecord(answer))
+            .handles(DnsChange.class, (change, _, _) -> unregistered.add(change.host()))
+            .reconcile(_ -> Plan.of(new SiteStatus(0)));
 
     /** The controller that the operator has at its next start. */
     private Controller<SiteSpec, SiteStatus> release = sites;
@@ -43,7 +43,7 @@ class FinalizerExamplesTest {
 
     private SimCluster start(String... names) {
         var cluster = SimCluster.running(
-                sim, ports -> Operator.named("site-operator").crd(Crd.hub(SITE)).controller(release));
+                sim, _ -> Operator.named("site-operator").crd(Crd.hub(SITE)).controller(release));
         for (String name : names) {
             cluster.create(SITE, name, new SiteSpec("pages", name + ".example.com", 1));
         }
@@ -71,7 +71,7 @@ class FinalizerExamplesTest {
     @Test
     void aRenamedFinalizerIsReplacedAndADeletionUnderWayEnds() {
         release = sites.cleanup(
-                "example.com/finalizer", seen -> Plan.of(new SiteStatus(0)).waitUntil(false, "the upgrade"));
+                "example.com/finalizer", _ -> Plan.of(new SiteStatus(0)).waitUntil(false, "the upgrade"));
         var cluster = start("live", "deleted");
         cluster.delete(SITE, "deleted");
 

@@ -49,9 +49,9 @@ class ForeignKindTest {
         // region foreign-test
         var certManager = Operator.named("cert-manager")
                 .controller(Controller.of(CERTIFICATE)
-                        .reconcile(seen -> Plan.of(new CertificateStatus("2031-01-01T00:00:00Z"))));
+                        .reconcile(_ -> Plan.of(new CertificateStatus("2031-01-01T00:00:00Z"))));
         var scenario = ChaosScenario.ofOperator("domain", ForeignKindTest::operator)
-                .setup((sim, cluster, choice) -> {
+                .setup((_, cluster, _) -> {
                     cluster.serve(CERTIFICATE);
                     cluster.program("cert-manager", ports -> certManager.start(ports.environment()));
                 });

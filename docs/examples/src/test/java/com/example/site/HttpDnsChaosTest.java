@@ -48,7 +48,7 @@ class HttpDnsChaosTest {
         }
 
         private void change(String what, Callable<String> request) {
-            var unused = ports.effect(
+            var _ = ports.effect(
                     what, () -> unchecked(request), () -> new UncheckedIOException(new IOException("no reply")));
         }
 

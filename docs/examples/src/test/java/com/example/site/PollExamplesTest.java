@@ -21,7 +21,7 @@ class PollExamplesTest {
 
     private static Controller<SiteSpec, SiteStatus> controller() {
         return Controller.of(SITE)
-                .polls(DnsRecord.class, Duration.ofMinutes(1), seen -> {
+                .polls(DnsRecord.class, Duration.ofMinutes(1), _ -> {
                     throw new IllegalStateException("connection refused");
                 })
                 .pollsOnlyWhen(DnsRecord.class, seen -> seen.spec().replicas() > 1, "the Site has two replicas")
@@ -32,8 +32,7 @@ class PollExamplesTest {
     void aPollThatIsHeldBackIsNotReportedAsAFailure() {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.running(
-                    sim,
-                    ports -> Operator.named("site-operator").crd(Crd.hub(SITE)).controller(controller()));
+                    sim, _ -> Operator.named("site-operator").crd(Crd.hub(SITE)).controller(controller()));
             cluster.create(SITE, "held", new SiteSpec("pages", "held.example.com", 1));
             cluster.create(SITE, "asked", new SiteSpec("pages", "asked.example.com", 2));
             sim.pass(Duration.ofMinutes(2));

@@ -25,12 +25,12 @@ final class SimulatedDns implements Dns {
 
     @Override
     public void put(String host, String address, Duration timeout) {
-        var unused = ports.effect("dns put " + host, () -> records.put(host, address), SimulatedDns::noReply);
+        var _ = ports.effect("dns put " + host, () -> records.put(host, address), SimulatedDns::noReply);
     }
 
     @Override
     public void delete(String host, Duration timeout) {
-        var unused = ports.effect("dns delete " + host, () -> records.remove(host), SimulatedDns::noReply);
+        var _ = ports.effect("dns delete " + host, () -> records.remove(host), SimulatedDns::noReply);
     }
 
     private static RuntimeException noReply() {

@@ -40,7 +40,7 @@ class StreamOperatorTest {
     }
 
     private StreamUser install(AdmissionWebhook<StreamSpec> webhook) {
-        var cluster = SimCluster.running(sim, ports -> StreamOperator.operator(webhook));
+        var cluster = SimCluster.running(sim, _ -> StreamOperator.operator(webhook));
         sim.pass(Duration.ofSeconds(30));
         var user = new StreamUser(new KubeClient(cluster.server().as(Caller.ADMIN)));
         user.createSource();
@@ -92,12 +92,12 @@ class StreamOperatorTest {
     @Test
     void aLookupThatNoFunctionReadsBlocksNothingAndLabelsFollowTheDefaults() {
         StreamUser user = install(AdmissionWebhook.of(StreamOperator.STREAM)
-                .looksUp(V1ConfigMap.class, request -> {
+                .looksUp(V1ConfigMap.class, _ -> {
                     throw new IllegalStateException("the source is not set yet");
                 })
                 .defaults(request -> new StreamSpec(request.spec().source(), 5))
                 .labels(request -> Map.of("shards", "is-" + request.spec().shards()))
-                .validatesDeletion(request -> Verdict.allow()));
+                .validatesDeletion(_ -> Verdict.allow()));
 
         var stored = user.client().get(KindRef.of(StreamOperator.STREAM), new ResourceKey("default", "orders"));
         assertThat(Json.text(stored, "metadata", "labels", "shards")).isEqualTo("is-5");

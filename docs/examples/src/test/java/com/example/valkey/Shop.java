@@ -36,7 +36,7 @@ final class Shop implements AutoCloseable {
 
     Shop() {
         var network = (Valkey) Proxy.newProxyInstance(
-                Valkey.class.getClassLoader(), new Class<?>[] {Valkey.class}, (any, method, arguments) -> {
+                Valkey.class.getClassLoader(), new Class<?>[] {Valkey.class}, (_, method, arguments) -> {
                     calls++;
                     if (namesFail) {
                         throw new UnknownHostException("shop-valkey");

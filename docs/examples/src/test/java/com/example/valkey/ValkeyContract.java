@@ -136,7 +136,7 @@ abstract class ValkeyContract {
                     .toList()) {
                 String address = pod.substring(pod.strip().lastIndexOf(' ') + 1).strip();
                 if (pod.contains("rebuilt") && !address.equals("<none>") && canLogIn(address, administrator)) {
-                    long since = back.computeIfAbsent(address, any -> System.nanoTime());
+                    long since = back.computeIfAbsent(address, _ -> System.nanoTime());
                     if (canLogIn(address, login)) {
                         delays.putIfAbsent(address, Duration.ofNanos(System.nanoTime() - since));
                     }
@@ -222,7 +222,7 @@ abstract class ValkeyContract {
         try {
             connect(address, as).close();
             return true;
-        } catch (JedisException refused) {
+        } catch (JedisException _) {
             return false;
         }
     }

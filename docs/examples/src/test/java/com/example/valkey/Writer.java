@@ -40,11 +40,11 @@ final class Writer implements AutoCloseable {
                         acknowledged.incrementAndGet();
                         Thread.sleep(PAUSE_MILLIS);
                     }
-                } catch (JedisException memberRestarts) {
+                } catch (JedisException _) {
                     Thread.sleep(100 * PAUSE_MILLIS);
                 }
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

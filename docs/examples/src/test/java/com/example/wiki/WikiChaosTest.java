@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 class WikiChaosTest {
     static ChaosScenario<SimCluster> scenario() {
         return ChaosScenario.ofOperator("wiki", WikiOperator::operator)
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(WIKI, "team", new WikiSpec("wiki:1", "1Gi", true))
                 .edit("upgrade", WIKI, "team", spec -> new WikiSpec("wiki:2", spec.storage(), spec.metrics()))
                 .edit("no metrics", WIKI, "team", spec -> new WikiSpec(spec.image(), spec.storage(), false))

@@ -17,7 +17,7 @@ class WikiUpgradeTest {
     private static final Path RELEASES = Path.of("src/test/resources/releases");
 
     private final ChaosScenario<SimCluster> scenario = ChaosScenario.ofOperator("wiki", WikiOperator::operator)
-            .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+            .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
             .given(WIKI, "team", new WikiSpec("wiki:1", "1Gi", true))
             .eventually(
                     "the web server exists",

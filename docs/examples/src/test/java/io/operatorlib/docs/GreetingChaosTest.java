@@ -33,8 +33,8 @@ class GreetingChaosTest {
     Stream<DynamicTest> thePageShowsTheText() {
         var scenario = ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
                 .given(GREETING, "hello", new GreetingSpec("hello"))
-                .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
-                .edit("say hello", GREETING, "hello", spec -> new GreetingSpec("hello"))
+                .edit("say good morning", GREETING, "hello", _ -> new GreetingSpec("good morning"))
+                .edit("say hello", GREETING, "hello", _ -> new GreetingSpec("hello"))
                 .eventually("the page shows the text", GreetingChaosTest::showsTheText);
         return Checks.tests(scenario);
     }
@@ -45,8 +45,8 @@ class GreetingChaosTest {
     void theGreetingIsOnItsPageDespiteFaults(Chaos chaos) {
         var scenario = ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
                 .given(GREETING, "hello", new GreetingSpec("hello"))
-                .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
-                .edit("say hello", GREETING, "hello", spec -> new GreetingSpec("hello"))
+                .edit("say good morning", GREETING, "hello", _ -> new GreetingSpec("good morning"))
+                .edit("say hello", GREETING, "hello", _ -> new GreetingSpec("hello"))
                 .eventually("the page shows the text", GreetingChaosTest::showsTheText);
         chaos.crashPoints(scenario).orThrow();
         chaos.missedEvents(scenario).orThrow();
@@ -59,8 +59,8 @@ class GreetingChaosTest {
     void onlyTheLastEditCounts(Chaos chaos) {
         var scenario = ChaosScenario.ofOperator("edits", GreetingOperator::operator)
                 .given(GREETING, "hello", new GreetingSpec("one"))
-                .edit("two", GREETING, "hello", spec -> new GreetingSpec("two"))
-                .edit("three", GREETING, "hello", spec -> new GreetingSpec("three"));
+                .edit("two", GREETING, "hello", _ -> new GreetingSpec("two"))
+                .edit("three", GREETING, "hello", _ -> new GreetingSpec("three"));
         // region edits
         chaos.freshStarts(scenario);
         chaos.overtakingEdits(scenario);
@@ -74,7 +74,7 @@ class GreetingChaosTest {
         var chaos = Chaos.of(1);
         var scenario = ChaosScenario.ofOperator("neighbours", GreetingOperator::operator)
                 .given(GREETING, "hello", new GreetingSpec("hello"))
-                .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
+                .edit("say good morning", GREETING, "hello", _ -> new GreetingSpec("good morning"))
                 .eventually("the page shows the text", GreetingChaosTest::showsTheText);
         // region neighbours
         ChaosReport report = chaos.neighbours(scenario);
@@ -93,7 +93,7 @@ class GreetingChaosTest {
         var chaos = Chaos.of(1);
         var scenario = ChaosScenario.ofOperator("greeting", GreetingOperator::operator)
                 .given(GREETING, "hello", new GreetingSpec("hello"))
-                .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
+                .edit("say good morning", GREETING, "hello", _ -> new GreetingSpec("good morning"))
                 .eventually("the page shows the text", GreetingChaosTest::showsTheText);
         // region user-actions
         ChaosReport report = chaos.userActions(scenario);
@@ -133,7 +133,7 @@ class GreetingChaosTest {
                                         .identity(ports.incarnation()))
                                 .start(ports.environment()))
                 .given(GREETING, "hello", new GreetingSpec("hello"))
-                .edit("say good morning", GREETING, "hello", spec -> new GreetingSpec("good morning"))
+                .edit("say good morning", GREETING, "hello", _ -> new GreetingSpec("good morning"))
                 .eventually("the page shows the text", GreetingChaosTest::showsTheText);
     }
     // endregion
@@ -143,7 +143,7 @@ class GreetingChaosTest {
         return Fault.once(
                 "the page is deleted",
                 Fault.Kind.CONFIGURATION,
-                (sim, cluster, choice) -> cluster.delete(V1ConfigMap.class, "hello-page"));
+                (_, cluster, _) -> cluster.delete(V1ConfigMap.class, "hello-page"));
     }
     // endregion
 

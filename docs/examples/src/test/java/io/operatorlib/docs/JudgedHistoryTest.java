@@ -44,13 +44,13 @@ class JudgedHistoryTest {
             try {
                 store.put(name + "-" + i);
                 history.answered(name, "x", write, called);
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 history.unanswered(name, "x", write, called);
             }
             long asked = history.now();
             try {
                 history.answered(name, "x", new Action.Read(store.get()), asked);
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 // a read without an answer proves nothing
             }
         }

@@ -42,7 +42,7 @@ record Repository(Map<Path, String> pages, Map<Path, String> java, Map<Path, Str
         var files = files();
         var java =
                 new TreeMap<>(texts(files.stream().filter(file -> ending(file).equals("java"))));
-        java.replaceAll((file, text) -> STRING_OR_COMMENT.matcher(text).replaceAll("$1 "));
+        java.replaceAll((_, text) -> STRING_OR_COMMENT.matcher(text).replaceAll("$1 "));
         return new Repository(
                 texts(files.stream().filter(file -> ending(file).equals("md"))),
                 java,

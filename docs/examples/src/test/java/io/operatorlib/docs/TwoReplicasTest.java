@@ -17,11 +17,11 @@ class TwoReplicasTest {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var first =
                     sim.process("greeting-operator-1", () -> cluster.server().as(SimCluster.OPERATOR), ports -> {
-                        var unused = TwoReplicas.elected().start(ports.environment());
+                        var _ = TwoReplicas.elected().start(ports.environment());
                     });
             sim.pass(Duration.ofSeconds(5));
             cluster.program("greeting-operator-2", ports -> {
-                var unused = TwoReplicas.elected().start(ports.environment());
+                var _ = TwoReplicas.elected().start(ports.environment());
             });
             sim.pass(Duration.ofSeconds(5));
             first.crash();
@@ -40,7 +40,7 @@ class TwoReplicasTest {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             cluster.create("/api/v1/namespaces", "{\"metadata\":{\"name\":\"reports\"}}");
             cluster.program("report", ports -> {
-                var unused = TwoReplicas.nightlyReport(ports.environment());
+                var _ = TwoReplicas.nightlyReport(ports.environment());
             });
             sim.eventually(
                     Duration.ofSeconds(20),

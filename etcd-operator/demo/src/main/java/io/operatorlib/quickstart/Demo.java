@@ -172,7 +172,7 @@ public final class Demo {
             writer.forgetGaps();
             upgrade.begin();
             teller.step("all members run " + newest(), STEP_LIMIT, upgrade::progress, upgrade::isComplete);
-            var unused = writes(writer);
+            var _ = writes(writer);
         }
     }
 

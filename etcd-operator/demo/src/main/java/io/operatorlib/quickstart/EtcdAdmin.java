@@ -311,7 +311,7 @@ public final class EtcdAdmin {
 
     /** The nodes of the operator replicas that are ready. */
     public List<String> operatorNodes() {
-        return operators(pod -> true);
+        return operators(_ -> true);
     }
 
     private List<String> operators(Predicate<JsonObject> which) {

@@ -201,14 +201,14 @@ public final class LoadWriter implements AutoCloseable {
     private String put(String url, long number, CompletableFuture<PutResponse> acknowledgement) {
         try {
             var answer = client(url).getKVClient().put(key(number), bytes("x"));
-            var unused = answer.thenAccept(acknowledgement::complete);
+            var _ = answer.thenAccept(acknowledgement::complete);
             CompletableFuture.anyOf(answer, acknowledgement).get(TRY.toMillis(), TimeUnit.MILLISECONDS);
             return "";
         } catch (ExecutionException e) {
             return String.valueOf(e.getCause());
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             return "no answer";
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             stopped = true;
             return "interrupted";
         }
@@ -239,7 +239,7 @@ public final class LoadWriter implements AutoCloseable {
                     }
                     from = bytes(found.get(found.size() - 1) + "\0");
                 }
-            } catch (ExecutionException | TimeoutException e) {
+            } catch (ExecutionException | TimeoutException _) {
                 failedTries.incrementAndGet();
             }
         }

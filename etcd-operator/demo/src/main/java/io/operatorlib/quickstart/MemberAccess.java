@@ -74,9 +74,9 @@ public interface MemberAccess {
                     .get(ByteSequence.from("health", StandardCharsets.UTF_8))
                     .get(400, TimeUnit.MILLISECONDS);
             return true;
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             return false;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -49,7 +49,7 @@ public record MemberList(long clusterId, Set<String> voters, int learners) {
                 }
             }
             return Optional.of(new MemberList(list.getHeader().getClusterId(), voters, learners));
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             return Optional.empty();
         }
     }

@@ -119,7 +119,7 @@ public final class Quickstart {
                 termination.await();
                 interrupted = true;
                 demo.interrupt();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }
@@ -137,7 +137,7 @@ public final class Quickstart {
             try {
                 runDemo(cluster);
             } finally {
-                boolean unused = Thread.interrupted(); // so that the cluster stops gracefully
+                boolean _ = Thread.interrupted(); // so that the cluster stops gracefully
             }
         }
         teller.chapter(

@@ -91,7 +91,7 @@ class InstalledRolesE2E {
                         spec: {storageType: S3, s3: {path: backups/nightly, awsSecret: aws}}
                         """);
                 return true;
-            } catch (ApiException | IllegalStateException e) {
+            } catch (ApiException | IllegalStateException _) {
                 return false;
             }
         });

@@ -94,7 +94,7 @@ class MaintenanceE2E {
     void aFullDatabaseAcceptsWritesAgainOrTheConditionSaysWhyNot() throws InterruptedException {
         var db = new Database("full", shared.newestEtcd(), ", options: {quotaBackendBytes: 16Mi}");
         try (var writer = LoadWriter.paced("load/", db::endpoints)) {
-            db.fill(number -> "one");
+            db.fill(_ -> "one");
             db.await("Ready", "set spec.maintenance.compactWhenFull: true");
             assertThat(db.condition("Available")).contains("NoSpace");
             assertThat(db.reported("quotaBytes")).isEqualTo(16 * MIB);
@@ -103,7 +103,7 @@ class MaintenanceE2E {
 
             db.admin.edit("db", "{\"maintenance\":{\"compactWhenFull\":true}}");
             db.awaitWrites(writer);
-            db.fill(number -> "one");
+            db.fill(_ -> "one");
             db.awaitWrites(writer);
 
             db.fill(number -> "many/" + number);
@@ -214,7 +214,7 @@ class MaintenanceE2E {
                                 () -> keys.txn()
                                         .Then(puts)
                                         .commit()
-                                        .handle((done, failure) -> failure == null)
+                                        .handle((_, failure) -> failure == null)
                                         .join());
                     }
                 }

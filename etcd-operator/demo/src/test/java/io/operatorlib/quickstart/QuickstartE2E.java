@@ -100,7 +100,7 @@ class QuickstartE2E {
     private static boolean works(List<String> prefix) {
         try {
             return Command.of(prefix, "true").run().exitCode() == 0;
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             return false; // there is no such program
         }
     }

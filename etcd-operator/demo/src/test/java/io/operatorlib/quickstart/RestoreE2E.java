@@ -149,11 +149,11 @@ class RestoreE2E {
                 try {
                     var reply = client.getKVClient().put(key, key).get(2, TimeUnit.SECONDS);
                     acknowledged.put("load-" + number, reply.getHeader().getRevision());
-                } catch (ExecutionException | TimeoutException e) {
+                } catch (ExecutionException | TimeoutException _) {
                     // not acknowledged, so it may be there or not
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

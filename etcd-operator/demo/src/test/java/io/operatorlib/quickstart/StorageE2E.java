@@ -45,7 +45,7 @@ class StorageE2E {
         var claims = db.claims();
         assertThat(claims)
                 .hasSize(3)
-                .allSatisfy((name, claim) -> assertThat(bound(claim)).isTrue());
+                .allSatisfy((_, claim) -> assertThat(bound(claim)).isTrue());
 
         var killed = db.member(0);
         EtcdAdmin.process(killed.name()).destroyForcibly();

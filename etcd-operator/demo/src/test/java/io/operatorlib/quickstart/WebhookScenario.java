@@ -149,7 +149,7 @@ public final class WebhookScenario {
         try {
             convert();
             return true;
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return false;
         }
     }

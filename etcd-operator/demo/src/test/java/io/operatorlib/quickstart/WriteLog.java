@@ -54,7 +54,7 @@ public final class WriteLog {
         try (var client = Client.builder().endpoints(url).waitForReady(false).build()) {
             client.getKVClient().put(bytes(key), bytes(value)).get(TRY_SECONDS, TimeUnit.SECONDS);
             return true;
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             return false;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

@@ -118,9 +118,9 @@ final class ClusterVersions {
         }
         int target = state.downgradeTo() == 0 ? lowest : state.downgradeTo();
         if (state.downgradeTo() != 0 && highest == target && state.minor() == target) {
-            var unused = model.propose(leader, new LogEntry.Downgrade(0));
+            var _ = model.propose(leader, new LogEntry.Downgrade(0));
         } else if (target > state.minor() || (state.downgradeTo() != 0 && target < state.minor())) {
-            var unused = model.propose(leader, new LogEntry.SetVersion(target));
+            var _ = model.propose(leader, new LogEntry.SetVersion(target));
         }
     }
 }

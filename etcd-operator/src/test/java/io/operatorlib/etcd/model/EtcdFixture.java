@@ -82,7 +82,7 @@ abstract class EtcdFixture {
         testbed.await(SOON, "the version is " + expected, () -> {
             try {
                 return version().equals(expected);
-            } catch (EtcdException e) {
+            } catch (EtcdException _) {
                 return false; // the members do not agree yet
             }
         });
@@ -150,7 +150,7 @@ abstract class EtcdFixture {
                                         .filter(Membership.Member::started)
                                         .count()
                                 == voters;
-            } catch (EtcdException e) {
+            } catch (EtcdException _) {
                 return false;
             }
         });

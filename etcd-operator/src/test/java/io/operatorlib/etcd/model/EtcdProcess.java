@@ -200,7 +200,7 @@ public final class EtcdProcess {
 
         /** Records which processes serve from now on. */
         void update(List<EtcdProcess> serving, long now) {
-            members.replaceAll((name, service) ->
+            members.replaceAll((_, service) ->
                     service.until().isEmpty() ? new Service(service.process(), OptionalLong.of(now)) : service);
             serving.forEach(process -> members.put(process.flags.name(), new Service(process, OptionalLong.empty())));
         }

@@ -43,7 +43,7 @@ final class EventQueue {
                 wake.await(
                         ticket, next == null ? Duration.ofDays(1) : Duration.ofNanos(next.at() - scheduler.nanoTime()));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -14,7 +14,7 @@ final class FirstStart {
     private final EtcdModel model;
     private final TreeSet<Long> seeds = new TreeSet<>();
     private final Map<Long, String> tokens = new TreeMap<>();
-    private Consumer<EtcdFlags> beforeBootstrap = flags -> {};
+    private Consumer<EtcdFlags> beforeBootstrap = _ -> {};
 
     FirstStart(EtcdModel model) {
         this.model = model;

@@ -237,12 +237,12 @@ public final class ModelEtcdClient implements Etcd {
 
     @Override
     public void compact(Endpoint ask, long revision, Duration atMost) {
-        change("etcd compact", ask, atMost, asked -> model.databases().compact(revision));
+        change("etcd compact", ask, atMost, _ -> model.databases().compact(revision));
     }
 
     @Override
     public void clearNoSpaceAlarms(Endpoint ask, Duration atMost) {
-        change("etcd disarm NOSPACE", ask, atMost, asked -> model.databases().disarm());
+        change("etcd disarm NOSPACE", ask, atMost, _ -> model.databases().disarm());
     }
 
     @Override
@@ -274,8 +274,7 @@ public final class ModelEtcdClient implements Etcd {
             public void change(Change change, Duration atMost) {
                 // the hash of a password is random, and a run depends on its seed only
                 String what = "etcd " + change.toString().replaceAll(":[0-9a-f]{56}", "");
-                ModelEtcdClient.this.change(
-                        what, ask, atMost, asked -> model.auth().change(change, atMost));
+                ModelEtcdClient.this.change(what, ask, atMost, _ -> model.auth().change(change, atMost));
             }
         };
     }
@@ -305,7 +304,7 @@ public final class ModelEtcdClient implements Etcd {
                         "etcd disarm CORRUPT",
                         member,
                         atMost,
-                        asked -> model.corruption().disarm());
+                        _ -> model.corruption().disarm());
             }
         };
     }
@@ -317,7 +316,7 @@ public final class ModelEtcdClient implements Etcd {
     private void change(String what, Endpoint ask, Duration atMost, Request request) {
         long deadline = ports.scheduler().nanoTime() + atMost.toNanos();
         try {
-            var unused = ports.effect(
+            var _ = ports.effect(
                     what,
                     () -> {
                         model.requested();

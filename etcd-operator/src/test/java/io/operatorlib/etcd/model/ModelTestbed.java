@@ -97,7 +97,7 @@ public final class ModelTestbed implements EtcdTestbed {
     }
 
     private DataDir dir(Node node) {
-        return dirs.computeIfAbsent(node.name(), name -> new DataDir());
+        return dirs.computeIfAbsent(node.name(), _ -> new DataDir());
     }
 
     @Override

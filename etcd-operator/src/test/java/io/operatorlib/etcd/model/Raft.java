@@ -212,7 +212,7 @@ final class Raft {
         model.after(Duration.ofMillis(10), () -> {
             member.publishDue = false;
             if (member.running() && member.leader == leader) {
-                var unused = propose(
+                var _ = propose(
                         member,
                         new LogEntry.Publish(
                                 member.id(), member.flags.name(), EtcdProcess.urls(member.flags.clientUrl())));

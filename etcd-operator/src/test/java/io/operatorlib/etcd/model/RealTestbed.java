@@ -164,7 +164,7 @@ final class RealTestbed implements EtcdTestbed {
         try {
             var reply = http.send(request, HttpResponse.BodyHandlers.ofString());
             return reply.statusCode() == 200 ? Optional.of(reply.body()) : Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -31,7 +31,7 @@ final class WriteLog {
 
     /** Records that a client got the acknowledgement of a write. */
     void acknowledged(DataDir leader, int index, String key) {
-        writes.computeIfAbsent(leader.clusterId(), id -> new ArrayList<>())
+        writes.computeIfAbsent(leader.clusterId(), _ -> new ArrayList<>())
                 .add(new Write(index, leader.termAt(index), key));
     }
 

@@ -14,10 +14,10 @@ public record Writer(Sim sim, EtcdModel model) {
                 var members = model.running(process -> process.applied().votes(process.id()) && model.canRead(process));
                 if (!members.isEmpty()) {
                     int chosen = sim.scheduler().random().nextInt(members.size());
-                    var unused = model.propose(members.get(chosen), new LogEntry.Put("k" + number, "v"));
+                    var _ = model.propose(members.get(chosen), new LogEntry.Put("k" + number, "v"));
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

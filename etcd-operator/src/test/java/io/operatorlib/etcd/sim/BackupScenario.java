@@ -29,7 +29,7 @@ final class BackupScenario {
                                 .withStorage()
                                 .withJobs(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.create(3))
+                .setup((_, cluster, _) -> cluster.create(3))
                 .given("""
                         {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdBackup",
                          "metadata": {"name": "db", "namespace": "default"},
@@ -45,11 +45,10 @@ final class BackupScenario {
                 .eventually("the result of the last Job is reported", cluster -> isReported(cluster.kubernetes()))
                 .invariant("a snapshot that is reported is in the store", BackupScenario::isStored);
         return EtcdFaults.ofStarts(EtcdFaults.ofProcesses(scenario))
-                .fault(Fault.<TestCluster>lasting(
-                                "a backup every minute", Kind.CONFIGURATION, (sim, cluster, choice) -> {
-                                    cluster.kubernetes().patch(BACKUP, RARE.replace("0 0 31 12 *", "* * * * *"));
-                                    return () -> cluster.kubernetes().patch(BACKUP, RARE);
-                                })
+                .fault(Fault.<TestCluster>lasting("a backup every minute", Kind.CONFIGURATION, (_, cluster, _) -> {
+                            cluster.kubernetes().patch(BACKUP, RARE.replace("0 0 31 12 *", "* * * * *"));
+                            return () -> cluster.kubernetes().patch(BACKUP, RARE);
+                        })
                         .destructive())
                 .fault(refusingStore())
                 .fault(Fault.<TestCluster>deletion(TestCluster::kubernetes, JOBS)
@@ -57,7 +56,7 @@ final class BackupScenario {
     }
 
     static Fault<TestCluster> refusingStore() {
-        return Fault.<TestCluster>lasting("the store refuses", Kind.PODS, (sim, cluster, choice) -> {
+        return Fault.<TestCluster>lasting("the store refuses", Kind.PODS, (_, cluster, _) -> {
                     cluster.runtime().snapshots().available(false);
                     return () -> cluster.runtime().snapshots().available(true);
                 })

@@ -29,7 +29,7 @@ record ClusterReport(SimCluster cluster, EtcdModel model, ModelContainerRuntime 
                             .append(object.get("status"))
                             .append('\n'));
         }
-        model.running(process -> true)
+        model.running(_ -> true)
                 .forEach(process -> text.append("etcd ")
                         .append(process)
                         .append(' ')

@@ -48,13 +48,13 @@ public final class ClusterState {
                 && OWNED.stream()
                         .allMatch(collection -> cluster.list(collection).isEmpty())
                 && runtime.dataDirs().isEmpty()
-                && model.running(process -> true).isEmpty();
+                && model.running(_ -> true).isEmpty();
     }
 
     /** Tells whether there are no pods, and the data of all members is kept. */
     boolean isHibernated() {
         return names(TestCluster.PODS).isEmpty()
-                && model.running(process -> true).isEmpty()
+                && model.running(_ -> true).isEmpty()
                 && names(TestCluster.CLAIMS).equals(listed())
                 && runtime.dataDirs().size() == listed().size()
                 && cluster.get(RESOURCE)

@@ -65,7 +65,7 @@ class EtcdDeterminismIT {
                 .inheritErrors()
                 .run()
                 .successful();
-        return out.lines().reduce((earlier, later) -> later).orElse("");
+        return out.lines().reduce((_, later) -> later).orElse("");
     }
 
     /** Prints the digest of one run's events. */

@@ -27,10 +27,10 @@ class EtcdDrainTest {
             drained((sim, cluster) -> {
                 cluster.resize(1);
                 sim.pass(Duration.ofMillis(after));
-                boolean unused = evict(cluster, after % 2 == 0 ? 0 : 2);
+                boolean _ = evict(cluster, after % 2 == 0 ? 0 : 2);
             });
         }
-        drained((sim, cluster) -> {
+        drained((_, cluster) -> {
             assertThat(evict(cluster, 0)).isTrue();
             cluster.resize(1);
         });

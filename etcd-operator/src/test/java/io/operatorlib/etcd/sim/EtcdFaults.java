@@ -36,14 +36,14 @@ public final class EtcdFaults {
                 .fault(Fault.once(
                         "history is forgotten",
                         Kind.API_SERVER,
-                        (sim, cluster, choice) -> cluster.kubernetes().server().compact()));
+                        (_, cluster, _) -> cluster.kubernetes().server().compact()));
     }
 
     /** Slow and failing starts, and missing images. */
     static ChaosScenario<TestCluster> ofStarts(ChaosScenario<TestCluster> scenario) {
         return scenario.fault(Fault.lasting("starts are slow", Kind.PODS, EtcdFaults::slowStarts))
                 .fault(Fault.lasting("a member cannot start", Kind.PODS, EtcdFaults::crashLoop))
-                .fault(Fault.lasting("no image can be pulled", Kind.PODS, (sim, cluster, choice) -> {
+                .fault(Fault.lasting("no image can be pulled", Kind.PODS, (_, cluster, _) -> {
                     cluster.runtime().pulls(false);
                     return () -> cluster.runtime().pulls(true);
                 }));
@@ -72,16 +72,16 @@ public final class EtcdFaults {
                 .fault(Fault.once(
                         "somebody takes a member's role away",
                         Kind.CONFIGURATION,
-                        (sim, cluster, choice) -> label(cluster, choice, "etcd.database.coreos.com/role", "null")))
+                        (_, cluster, choice) -> label(cluster, choice, "etcd.database.coreos.com/role", "null")))
                 .fault(Fault.once(
                         "somebody takes a member's labels away",
                         Kind.CONFIGURATION,
-                        (sim, cluster, choice) -> label(cluster, choice, "etcd_cluster", "\"another\"")));
+                        (_, cluster, choice) -> label(cluster, choice, "etcd_cluster", "\"another\"")));
     }
 
     /** Invalid edits of the spec that are reverted later. */
     static ChaosScenario<TestCluster> ofUsers(ChaosScenario<TestCluster> scenario) {
-        return scenario.fault(Fault.lasting("paused", Kind.CONFIGURATION, (sim, cluster, choice) -> {
+        return scenario.fault(Fault.lasting("paused", Kind.CONFIGURATION, (_, cluster, _) -> {
                     cluster.editSpec("paused", "true");
                     return () -> cluster.editSpec("paused", "null");
                 }))
@@ -107,7 +107,7 @@ public final class EtcdFaults {
         return Fault.once(
                 "a pod is deleted",
                 Kind.PODS,
-                (sim, cluster, choice) -> any(cluster, choice)
+                (_, cluster, choice) -> any(cluster, choice)
                         .ifPresent(
                                 member -> cluster.kubernetes().delete(TestCluster.PODS + "/" + member.flags.name())));
     }
@@ -117,7 +117,7 @@ public final class EtcdFaults {
         return Fault.<TestCluster>once(
                         "a volume is lost",
                         Kind.PODS,
-                        (sim, cluster, choice) -> dispensable(cluster, choice).ifPresent(cluster.faults()::loseVolume))
+                        (_, cluster, choice) -> dispensable(cluster, choice).ifPresent(cluster.faults()::loseVolume))
                 .destructive();
     }
 
@@ -126,7 +126,7 @@ public final class EtcdFaults {
         return Fault.<TestCluster>once(
                         "a volume is emptied",
                         Kind.PODS,
-                        (sim, cluster, choice) -> dispensable(cluster, choice).ifPresent(cluster.faults()::emptyVolume))
+                        (_, cluster, choice) -> dispensable(cluster, choice).ifPresent(cluster.faults()::emptyVolume))
                 .destructive();
     }
 
@@ -135,14 +135,14 @@ public final class EtcdFaults {
         return Fault.<TestCluster>once(
                         "somebody deletes a claim",
                         Kind.CONFIGURATION,
-                        (sim, cluster, choice) -> dispensable(cluster, choice)
+                        (_, cluster, choice) -> dispensable(cluster, choice)
                                 .ifPresent(member -> cluster.faults().deleteClaim(member.flags.name())))
                 .destructive();
     }
 
     /** The deletion of all claims in use, while no pod is about to be deleted. The pods stay. */
     static Fault<TestCluster> allClaims() {
-        return Fault.<TestCluster>once("somebody deletes all claims", Kind.CONFIGURATION, (sim, cluster, choice) -> {
+        return Fault.<TestCluster>once("somebody deletes all claims", Kind.CONFIGURATION, (_, cluster, _) -> {
                     if (cluster.size() > 0
                             && cluster.isComplete()
                             && cluster.state().isObserved()) {
@@ -154,7 +154,7 @@ public final class EtcdFaults {
 
     /** A volume reverts to an older copy. If the member cannot run on it, an administrator deletes the claim later. */
     static Fault<TestCluster> anOlderVolume() {
-        return Fault.<TestCluster>lasting("a volume is set back", Kind.PODS, (sim, cluster, choice) -> {
+        return Fault.<TestCluster>lasting("a volume is set back", Kind.PODS, (_, cluster, choice) -> {
                     var chosen =
                             dispensable(cluster, choice).filter(member -> member.dir.length() > 3 * MAX_LOST_ENTRIES);
                     chosen.ifPresent(member -> cluster.faults().setBack(member, choice.nextInt(1, MAX_LOST_ENTRIES)));
@@ -168,7 +168,7 @@ public final class EtcdFaults {
 
     /** The loss of a node, which returns later. */
     static Fault<TestCluster> aNode() {
-        return Fault.<TestCluster>lasting("a node is lost", Kind.PODS, (sim, cluster, choice) -> {
+        return Fault.<TestCluster>lasting("a node is lost", Kind.PODS, (_, cluster, choice) -> {
                     var chosen = dispensable(cluster, choice);
                     chosen.ifPresent(cluster.faults()::loseNode);
                     return () -> chosen.ifPresent(member -> cluster.runtime().returns(member.flags.name()));
@@ -178,7 +178,7 @@ public final class EtcdFaults {
 
     /** A DNS failure: existing connections stay, and starting members find no peers. */
     static Fault<TestCluster> noNames() {
-        return Fault.lasting("names do not resolve", Kind.NETWORK, (sim, cluster, choice) -> {
+        return Fault.lasting("names do not resolve", Kind.NETWORK, (_, cluster, _) -> {
             cluster.model().resolves(false);
             return () -> cluster.model().resolves(true);
         });
@@ -186,11 +186,11 @@ public final class EtcdFaults {
 
     /** A hibernation in the middle of other changes. */
     static Fault<TestCluster> hibernation() {
-        return hibernation(any -> true);
+        return hibernation(_ -> true);
     }
 
     static Fault<TestCluster> hibernation(Predicate<TestCluster> allowed) {
-        return Fault.<TestCluster>lasting("asleep", Kind.CONFIGURATION, (sim, cluster, choice) -> {
+        return Fault.<TestCluster>lasting("asleep", Kind.CONFIGURATION, (_, cluster, _) -> {
                     int awake = cluster.size();
                     cluster.resize(allowed.test(cluster) ? 0 : awake);
                     return () -> {
@@ -203,12 +203,12 @@ public final class EtcdFaults {
     }
 
     private static Fault<TestCluster> edit(String what, Consumer<TestCluster> deed) {
-        return Fault.once(what, Kind.CONFIGURATION, (sim, cluster, choice) -> deed.accept(cluster));
+        return Fault.once(what, Kind.CONFIGURATION, (_, cluster, _) -> deed.accept(cluster));
     }
 
     // destructive, because it may repeat the bootstrap, which creates more objects than a run without the fault
     private static Fault<TestCluster> specMistake(String what, String field, String json) {
-        return Fault.<TestCluster>lasting(what, Kind.CONFIGURATION, (sim, cluster, choice) -> {
+        return Fault.<TestCluster>lasting(what, Kind.CONFIGURATION, (_, cluster, _) -> {
                     cluster.editSpec(field, json);
                     return () -> cluster.editSpec(field, "null");
                 })
@@ -234,7 +234,7 @@ public final class EtcdFaults {
     }
 
     private static Optional<EtcdProcess> any(TestCluster cluster, RandomGenerator choice) {
-        var running = cluster.model().running(process -> true);
+        var running = cluster.model().running(_ -> true);
         return running.isEmpty() ? Optional.empty() : Optional.of(running.get(choice.nextInt(running.size())));
     }
 
@@ -259,7 +259,7 @@ public final class EtcdFaults {
     }
 
     private static Runnable cut(Sim sim, TestCluster cluster, RandomGenerator choice) {
-        var running = cluster.model().running(process -> true);
+        var running = cluster.model().running(_ -> true);
         if (running.size() > 1) {
             cluster.model()
                     .cut(

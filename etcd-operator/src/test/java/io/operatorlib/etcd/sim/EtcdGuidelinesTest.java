@@ -40,7 +40,7 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
                         sim -> TestCluster.elected(sim, role).withBudgets().withStorage(),
                         TestCluster::kubernetes)
                 .leaderElection(TestCluster.LEASE)
-                .setup((sim, cluster, choice) -> cluster.createOnVolumes(1))
+                .setup((_, cluster, _) -> cluster.createOnVolumes(1))
                 .edit("size 2", cluster -> cluster.resize(2))
                 .eventually("the cluster is complete", TestCluster::isComplete);
     }

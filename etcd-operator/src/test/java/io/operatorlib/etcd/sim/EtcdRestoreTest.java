@@ -40,7 +40,7 @@ class EtcdRestoreTest {
         var cluster = TestCluster.converting(sim, role).withStorage();
         cluster.editSpec("tls", tls);
         cluster.kubernetes().program("jobs", ports -> {
-            var unused = ClusterControllers.ofJobs(ports.kubeApi(), ports.scheduler());
+            var _ = ClusterControllers.ofJobs(ports.kubeApi(), ports.scheduler());
         });
         if (persistent) {
             cluster.createOnVolumes(size);

@@ -16,7 +16,7 @@ final class EtcdScenarios {
     /** A cluster of three, with no edits. */
     static ChaosScenario<TestCluster> ofThree(InstallManifestRbac role) {
         return ChaosScenario.ofFixture("etcd", sim -> new TestCluster(sim, role).withBudgets(), TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.create(3))
+                .setup((_, cluster, _) -> cluster.create(3))
                 .eventually(DESIRED, TestCluster::isComplete);
     }
 
@@ -24,7 +24,7 @@ final class EtcdScenarios {
     static ChaosScenario<TestCluster> converting(InstallManifestRbac role) {
         return ChaosScenario.ofFixture(
                         "etcd-converting", sim -> TestCluster.converting(sim, role), TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.create(3))
+                .setup((_, cluster, _) -> cluster.create(3))
                 .eventually(DESIRED, TestCluster::isComplete);
     }
 
@@ -40,7 +40,7 @@ final class EtcdScenarios {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-elected", sim -> TestCluster.elected(sim, role).withBudgets(), TestCluster::kubernetes)
                 .leaderElection(TestCluster.LEASE)
-                .setup((sim, cluster, choice) -> cluster.create(3))
+                .setup((_, cluster, _) -> cluster.create(3))
                 .eventually(DESIRED, TestCluster::isComplete);
         return EtcdFaults.ofProcesses(sizes(scenario, 1, 3, 4, 5))
                 .fault(EtcdFaults.aPodAndItsData())
@@ -53,7 +53,7 @@ final class EtcdScenarios {
                         "etcd-on-volumes",
                         sim -> new TestCluster(sim, role).withBudgets().withStorage(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.createOnVolumes(3))
+                .setup((_, cluster, _) -> cluster.createOnVolumes(3))
                 .eventually(DESIRED, TestCluster::isComplete);
         return EtcdFaults.ofThirdParties(EtcdFaults.ofStarts(EtcdFaults.ofProcesses(sizes(scenario, 1, 3, 5))))
                 .fault(EtcdFaults.aPod())
@@ -76,7 +76,7 @@ final class EtcdScenarios {
                                 .withBudgets()
                                 .withStorage(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.create(3))
+                .setup((_, cluster, _) -> cluster.create(3))
                 .edit("stated", cluster -> {
                     cluster.editSpec("tls", "{\"clients\":\"Required\"}");
                     cluster.editSpec("storage", "{\"persistent\":{\"size\":\"8Gi\"}}");
@@ -96,7 +96,7 @@ final class EtcdScenarios {
     static ChaosScenario<TestCluster> madeAgain(InstallManifestRbac role) {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-made-again", sim -> new TestCluster(sim, role).withStorage(), TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.create(3))
+                .setup((_, cluster, _) -> cluster.create(3))
                 .edit("deleted", TestCluster::deleteResource)
                 .edit("made again", TestCluster::recreate)
                 .edit("deleted and made again at once", cluster -> {
@@ -112,7 +112,7 @@ final class EtcdScenarios {
     static ChaosScenario<TestCluster> changed(InstallManifestRbac role) {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-changed", sim -> new TestCluster(sim, role).withBudgets(), TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.version("3.5.35").create(3))
+                .setup((_, cluster, _) -> cluster.version("3.5.35").create(3))
                 .eventually(DESIRED, TestCluster::isComplete);
         return EtcdFaults.ofProcesses(specs(sizes(scenario, 1, 3, 5)))
                 .fault(EtcdFaults.aPodAndItsData())
@@ -125,7 +125,7 @@ final class EtcdScenarios {
                         "etcd-changed-on-volumes",
                         sim -> new TestCluster(sim, role).withBudgets().withStorage(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.version("3.5.35").createOnVolumes(3))
+                .setup((_, cluster, _) -> cluster.version("3.5.35").createOnVolumes(3))
                 .eventually(DESIRED, TestCluster::isComplete);
         return EtcdFaults.ofStarts(EtcdFaults.ofProcesses(specs(sizes(scenario, 1, 3))))
                 .fault(EtcdFaults.aPod())
@@ -144,7 +144,7 @@ final class EtcdScenarios {
                         "etcd-deleted-claims",
                         sim -> new TestCluster(sim, role).withBudgets().withStorage(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> {
+                .setup((sim, cluster, _) -> {
                     cluster.createOnVolumes(sim.seed() % 2 == 0 ? 1 : 3);
                     cluster.converges(cluster.size());
                     cluster.faults().deleteAllClaims();
@@ -198,7 +198,7 @@ final class EtcdScenarios {
     /** The alarm may name any member, or none. */
     private static void damage(Sim sim, TestCluster cluster, RandomGenerator choice) {
         var corruption = cluster.model().corruption();
-        var members = cluster.model().running(process -> true);
+        var members = cluster.model().running(_ -> true);
         if (!cluster.canLoseOne()
                 || members.size() != cluster.size()
                 || !corruption.damaged().isEmpty()) {
@@ -219,7 +219,7 @@ final class EtcdScenarios {
                         "etcd-storage",
                         sim -> new TestCluster(sim, role).withBudgets().withStorage(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.createOnVolumes(3))
+                .setup((_, cluster, _) -> cluster.createOnVolumes(3))
                 .destructiveEdit("1Gi", cluster -> cluster.volumes("1Gi", null))
                 .destructiveEdit("2Gi", cluster -> cluster.volumes("2Gi", null))
                 .destructiveEdit("another class", cluster -> cluster.volumes("1Gi", "fixed"))
@@ -234,7 +234,7 @@ final class EtcdScenarios {
     static ChaosScenario<TestCluster> upgraded(InstallManifestRbac role) {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-upgraded", sim -> new TestCluster(sim, role), TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> {
+                .setup((sim, cluster, _) -> {
                     if (sim.scheduler().random().nextBoolean()) {
                         cluster.withStorage().version("3.5.35").createOnVolumes(3);
                     } else {

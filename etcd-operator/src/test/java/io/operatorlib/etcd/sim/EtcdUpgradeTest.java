@@ -224,10 +224,10 @@ class EtcdUpgradeTest {
     @Test
     void aLabelReachesAllPodsWithoutARestart() {
         play(false, "3.6.16", cluster -> {
-            var processes = cluster.model().running(process -> true);
+            var processes = cluster.model().running(_ -> true);
             cluster.editSpec("pod", "{\"labels\": {\"team\": \"storage\"}}");
             cluster.isChanged("\"team\":\"storage\"");
-            assertThat(cluster.model().running(process -> true)).isEqualTo(processes);
+            assertThat(cluster.model().running(_ -> true)).isEqualTo(processes);
         });
     }
 
@@ -298,7 +298,7 @@ class EtcdUpgradeTest {
 
             cluster.version("3.6.16");
             cluster.sim().pass(Duration.ofMinutes(8));
-            assertThat(cluster.model().running(process -> true)).isEmpty();
+            assertThat(cluster.model().running(_ -> true)).isEmpty();
             assertThat(cluster.state().condition("Ready")).contains("3.5.35");
 
             cluster.editSpec("upgradePath", "[\"3.5.33\"]");
@@ -323,10 +323,10 @@ class EtcdUpgradeTest {
     @ValueSource(strings = {"3.8.0", "3.5.35"})
     void aVersionThatCannotBeReachedChangesNothing(String version) {
         play(false, "3.7.3", cluster -> {
-            var processes = cluster.model().running(process -> true);
+            var processes = cluster.model().running(_ -> true);
             cluster.version(version);
             tells(cluster, "SpecAccepted", version);
-            assertThat(cluster.model().running(process -> true)).isEqualTo(processes);
+            assertThat(cluster.model().running(_ -> true)).isEqualTo(processes);
             cluster.version("3.7.3");
             cluster.converges(3);
         });

@@ -88,7 +88,7 @@ class InvariantChecksTest {
         var dead = follower(0);
         testbed.kill(dead);
         var rules = new MemberRules(model); // without an observation
-        var unused = catchThrowableOfType(EtcdException.class, () -> rules.remove(alone, seedId(dead)));
+        var _ = catchThrowableOfType(EtcdException.class, () -> rules.remove(alone, seedId(dead)));
         assertViolated("I7: one of two members was removed while the other alone served");
     }
 
@@ -177,7 +177,7 @@ class InvariantChecksTest {
     }
 
     private String violationOf(Consumer<TestCluster> creation, String collection) {
-        return violationOf(creation, collection, cluster -> {});
+        return violationOf(creation, collection, _ -> {});
     }
 
     /**
@@ -241,8 +241,7 @@ class InvariantChecksTest {
         var node = new EtcdTestbed.Node("m" + number, "http://" + address + ":2380", "http://" + address + ":2379");
         var command = new ArrayList<>(List.of("etcd"));
         command.addAll(node.flags("/data", List.of(node), "new", token));
-        model.start(
-                EtcdFlags.parse(command), ModelEtcdClient.RELEASE, address, new DataDir(), host -> host, code -> {});
+        model.start(EtcdFlags.parse(command), ModelEtcdClient.RELEASE, address, new DataDir(), host -> host, _ -> {});
     }
 
     // ---- helpers ----
@@ -284,7 +283,7 @@ class InvariantChecksTest {
 
     private void observe() {
         var endpoints = nodes.stream().map(Node::endpoint).toList();
-        var unused = testbed.etcd().observe(testbed.model().clusters().get(0), endpoints);
+        var _ = testbed.etcd().observe(testbed.model().clusters().get(0), endpoints);
     }
 
     private void addOneMore() {
@@ -303,7 +302,7 @@ class InvariantChecksTest {
 
     /** Sends a request that etcd may refuse. */
     private void ask(Consumer<Etcd> request) {
-        var unused = catchThrowableOfType(EtcdException.class, () -> request.accept(testbed.etcd()));
+        var _ = catchThrowableOfType(EtcdException.class, () -> request.accept(testbed.etcd()));
     }
 
     private void assertViolated(String rule) {

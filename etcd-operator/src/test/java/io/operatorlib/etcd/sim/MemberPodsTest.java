@@ -31,7 +31,7 @@ class MemberPodsTest {
             var cluster = new TestCluster(sim, TestCluster.shippedRole(), ipv6);
             cluster.create(3);
             cluster.converges(3);
-            assertThat(cluster.model().running(process -> true))
+            assertThat(cluster.model().running(_ -> true))
                     .extracting(process -> process.address)
                     .allMatch(address -> address.startsWith("fd00:10:244::"));
             cluster.faults().losePod(true);

@@ -27,7 +27,7 @@ final class RestoreScenario {
                         "etcd-restored",
                         sim -> TestCluster.converting(sim, role).withStorage().withJobs(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> {
+                .setup((sim, cluster, _) -> {
                     if (sim.scheduler().random().nextBoolean()) {
                         cluster.createOnVolumes(3);
                     } else {
@@ -56,7 +56,7 @@ final class RestoreScenario {
                 .fault(Fault.<TestCluster>once(
                                 "a restore is cancelled",
                                 Fault.Kind.CONFIGURATION,
-                                (sim, cluster, choice) -> cluster.kubernetes().delete(RESTORES + "/restore"))
+                                (_, cluster, _) -> cluster.kubernetes().delete(RESTORES + "/restore"))
                         .destructive());
     }
 

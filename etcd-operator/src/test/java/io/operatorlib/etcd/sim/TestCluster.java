@@ -98,14 +98,14 @@ public final class TestCluster {
     }
 
     private void runOperator() {
-        kubernetes.operator(program((etcd, name) -> EtcdOperator.ofClusters(etcd)));
+        kubernetes.operator(program((etcd, _) -> EtcdOperator.ofClusters(etcd)));
     }
 
     /** A cluster with all versions of the custom resources, and their conversion webhook. */
     public static TestCluster converting(Sim sim, InstallManifestRbac role) {
         return new TestCluster(sim, role, NODE, test -> {
             test.kubernetes.server().webhooks(AllVersions.webhooks());
-            test.kubernetes.operator(test.program((etcd, name) -> AllVersions.operator(etcd)));
+            test.kubernetes.operator(test.program((etcd, _) -> AllVersions.operator(etcd)));
         });
     }
 
@@ -138,7 +138,7 @@ public final class TestCluster {
     public static TestCluster of(
             Sim sim, InstallManifestRbac role, KubeletSettings node, Function<Etcd, Operator> operator) {
         return new TestCluster(
-                sim, role, node, test -> test.kubernetes.operator(test.program((etcd, name) -> operator.apply(etcd))));
+                sim, role, node, test -> test.kubernetes.operator(test.program((etcd, _) -> operator.apply(etcd))));
     }
 
     /** @param operator starts the operator */
@@ -181,7 +181,7 @@ public final class TestCluster {
     /** @param operator creates an operator for an etcd client and an incarnation ID */
     private Program program(BiFunction<Etcd, String, Operator> operator) {
         return ports -> {
-            var unused = operator.apply(new ModelEtcdClient(model, ports), ports.incarnation())
+            var _ = operator.apply(new ModelEtcdClient(model, ports), ports.incarnation())
                     .start(ports.environment());
         };
     }
@@ -189,7 +189,7 @@ public final class TestCluster {
     /** Adds the controller that computes the status of PodDisruptionBudgets. */
     public TestCluster withBudgets() {
         kubernetes.program("budgets", ports -> {
-            var unused = ClusterControllers.ofBudgets(ports.kubeApi(), ports.scheduler());
+            var _ = ClusterControllers.ofBudgets(ports.kubeApi(), ports.scheduler());
         });
         return this;
     }
@@ -217,7 +217,7 @@ public final class TestCluster {
     /** Adds the controllers of Jobs and CronJobs. */
     public TestCluster withJobs() {
         kubernetes.program("jobs", ports -> {
-            var unused = ClusterControllers.ofJobs(ports.kubeApi(), ports.scheduler());
+            var _ = ClusterControllers.ofJobs(ports.kubeApi(), ports.scheduler());
         });
         return this;
     }
@@ -225,7 +225,7 @@ public final class TestCluster {
     /** Adds the controllers of Deployments, which run the uploaders of continuous backups. */
     public TestCluster withUploaders() {
         kubernetes.program("deployments", ports -> {
-            var unused = ClusterControllers.ofDeployments(ports.kubeApi(), ports.scheduler());
+            var _ = ClusterControllers.ofDeployments(ports.kubeApi(), ports.scheduler());
         });
         return this;
     }
@@ -360,12 +360,9 @@ public final class TestCluster {
     /** Deletes the pod of a seed member before the cluster has formed. */
     void loseSeed() {
         sim.eventually(
-                CONVERGED,
-                "a seed member runs",
-                () -> !model.running(process -> true).isEmpty());
+                CONVERGED, "a seed member runs", () -> !model.running(_ -> true).isEmpty());
         assertThat(model.clusters()).isEmpty();
-        kubernetes.delete(
-                PODS + "/" + model.running(process -> true).get(0).flags.name());
+        kubernetes.delete(PODS + "/" + model.running(_ -> true).get(0).flags.name());
     }
 
     /** The desired size. */

@@ -100,7 +100,7 @@ class ShadedJarIT {
         Path shop = Files.writeString(
                 folder.resolve("shop.yaml"),
                 "{apiVersion: example.com/v1, kind: Shop, metadata: {name: a}, spec: {currency: shells}}");
-        var tests = CrashTests.of(run -> () -> {})
+        var tests = CrashTests.of(_ -> () -> {})
                 .set("report", folder.resolve("report").toString())
                 .setup(Files.writeString(folder.resolve("crd.yaml"), CRD))
                 .setup(shop)

@@ -194,10 +194,10 @@ class CrashTestsIT {
     @TestFactory
     DynamicTest twoSearchesOfOneMethod() {
         var failures = Stream.of("first cause", "second cause")
-                .map(cause -> CrashTests.of(run -> {
+                .map(cause -> CrashTests.of(_ -> {
                     throw new IOException(cause);
                 }))
-                .map(tests -> outcomes(tests.step("nothing", run -> {})).get(SUMMARY))
+                .map(tests -> outcomes(tests.step("nothing", _ -> {})).get(SUMMARY))
                 .toList();
 
         return DynamicTest.dynamicTest("keep both reports", () -> {
@@ -252,7 +252,7 @@ class CrashTestsIT {
 
     @Test
     void aStartThatThrowsFailsWithItsCause() {
-        var tests = ordering(run -> {
+        var tests = ordering(_ -> {
             System.out.println("reading the licence");
             throw new IllegalStateException("cannot start ".repeat(50), new IOException("no licence"));
         });
@@ -266,8 +266,8 @@ class CrashTestsIT {
 
     @Test
     void aStartThatHangsFails() {
-        var tests = CrashTests.of(run -> new CompletableFuture<AutoCloseable>().get())
-                .step("nothing", run -> {})
+        var tests = CrashTests.of(_ -> new CompletableFuture<AutoCloseable>().get())
+                .step("nothing", _ -> {})
                 .set("quiet", "100ms")
                 .set("timeout", "1s")
                 .set("report", folder.toString());
@@ -280,11 +280,11 @@ class CrashTestsIT {
         private Endless() {}
 
         public static void main(String[] arguments) {
-            var unused = CrashTests.of(run -> {
+            var _ = CrashTests.of(run -> {
                         System.out.println("started with " + run.kubeconfigFile());
                         return () -> {};
                     })
-                    .step("nothing", run -> {})
+                    .step("nothing", _ -> {})
                     .set("parallel", "1")
                     .trials();
         }
@@ -306,7 +306,7 @@ class CrashTestsIT {
 
     @Test
     void aStartThatIgnoresTheKubeconfigFails() {
-        assertThatThrownBy(ordering(run -> () -> {})::trials).hasMessageContaining("without run.kubeconfig()");
+        assertThatThrownBy(ordering(_ -> () -> {})::trials).hasMessageContaining("without run.kubeconfig()");
     }
 
     @Test

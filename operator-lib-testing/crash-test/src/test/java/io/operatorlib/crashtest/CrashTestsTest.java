@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Wrong input is refused before any cluster starts. */
 class CrashTestsTest {
-    private final CrashTests tests = CrashTests.of(run -> () -> {});
+    private final CrashTests tests = CrashTests.of(_ -> () -> {});
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -46,7 +46,7 @@ class CrashTestsTest {
     @Test
     void wrongStepsAreRefused() {
         assertThatThrownBy(tests::trials).hasMessageContaining("there is no step");
-        assertThatThrownBy(() -> tests.check("early", run -> {})).hasMessageContaining("put it after a step");
+        assertThatThrownBy(() -> tests.check("early", _ -> {})).hasMessageContaining("put it after a step");
         assertThatThrownBy(() -> tests.apply(Path.of("missing.yaml"))).hasMessage("missing.yaml does not exist");
         assertThatThrownBy(() -> tests.step("remove", "Pod/a")).hasMessageContaining("one of apply, delete");
     }

@@ -51,7 +51,7 @@ class ProcessCrashTestsIT {
             in.transferTo(out);
         }
         return CrashTests.ofJar(jar, arguments)
-                .step("nothing", run -> {})
+                .step("nothing", _ -> {})
                 .set("timeout", "1h")
                 .set("report", folder.toString());
     }

@@ -32,7 +32,7 @@ public sealed interface ApiFault {
 
         /** Rejects every request because of too many requests. */
         public static Refuse tooManyRequests(Duration retryAfter) {
-            return new Refuse(request -> true, 429, "TooManyRequests", retryAfter);
+            return new Refuse(_ -> true, 429, "TooManyRequests", retryAfter);
         }
 
         /** Rejects every request that continues from a resource version or from a page of a list, as expired. */
@@ -52,7 +52,7 @@ public sealed interface ApiFault {
 
         /** Rejects every request with an internal error. */
         public static Refuse internalErrors() {
-            return new Refuse(request -> true, 500, "InternalError", Duration.ZERO);
+            return new Refuse(_ -> true, 500, "InternalError", Duration.ZERO);
         }
 
         /** The server's response. */

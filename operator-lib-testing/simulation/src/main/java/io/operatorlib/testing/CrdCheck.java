@@ -56,7 +56,7 @@ public final class CrdCheck {
      * @throws IllegalArgumentException if a path has no CRD, or a malformed one
      */
     public static CrdCompatibility compare(Path released, Path next) {
-        return compare(released, next, notes -> {});
+        return compare(released, next, _ -> {});
     }
 
     private static CrdCompatibility compare(Path released, Path next, Consumer<String> notes) {
@@ -106,7 +106,7 @@ public final class CrdCheck {
                     + report.changes(Impact.RISKY).size() + " risky, "
                     + report.changes(Impact.SAFE).size() + " safe");
             return report.compatible() ? 0 : 1;
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             err.println("crd-check: a file is too large for the heap: name only the files with CRDs, or raise -Xmx");
             return 2;
         } catch (RuntimeException | Error e) {

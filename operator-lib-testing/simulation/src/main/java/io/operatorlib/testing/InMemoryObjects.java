@@ -28,7 +28,7 @@ public final class InMemoryObjects<D> implements ExternalClient<D> {
 
     /** The password of an object; empty if none was set since its creation. */
     public Optional<String> password(String name) {
-        return Optional.ofNullable(passwords.get(name)).filter(any -> values.containsKey(name));
+        return Optional.ofNullable(passwords.get(name)).filter(_ -> values.containsKey(name));
     }
 
     @Override

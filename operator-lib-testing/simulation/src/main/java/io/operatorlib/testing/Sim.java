@@ -136,7 +136,7 @@ public final class Sim implements AutoCloseable {
      * @param server makes a connection to the API server
      */
     public void program(String name, Supplier<KubeApi> server, Program program) {
-        var unused = processes.start(name, server, program);
+        var _ = processes.start(name, server, program);
     }
 
     /**
@@ -168,7 +168,7 @@ public final class Sim implements AutoCloseable {
      * @param server makes a connection to the API server
      */
     public void operator(Supplier<KubeApi> server, Program program) {
-        operator(server, program, request -> true);
+        operator(server, program, _ -> true);
     }
 
     /**
@@ -329,7 +329,7 @@ public final class Sim implements AutoCloseable {
 
     /** Lets the simulation run for that much virtual time. */
     public void pass(Duration time) {
-        var unused = kernel.runUntil("time to pass", () -> false, time);
+        var _ = kernel.runUntil("time to pass", () -> false, time);
     }
 
     /**
@@ -341,7 +341,7 @@ public final class Sim implements AutoCloseable {
     public void quiet(Duration time) {
         boolean injected = watchEvents.injected();
         effects.requireNoneDuring(() -> {
-            var unused = kernel.runUntil("time to pass", () -> !injected && watchEvents.injected(), time);
+            var _ = kernel.runUntil("time to pass", () -> !injected && watchEvents.injected(), time);
         });
         if (!injected && watchEvents.injected()) {
             effects.requireOnlyReportsDuring(() -> pass(WatchEventLog.RECOVERY));

@@ -102,7 +102,7 @@ public final class SimCluster {
     final SecondEdits secondEdits = new SecondEdits();
     final Set<String> byWorkloads = new HashSet<>();
     UnaryOperator<String> readFilter = UnaryOperator.identity();
-    BiFunction<ApiRequest, ApiWatch, ApiWatch> watchFilter = (request, watch) -> watch;
+    BiFunction<ApiRequest, ApiWatch, ApiWatch> watchFilter = (_, watch) -> watch;
 
     private SimCluster(Sim sim, Caller operator) {
         this.sim = sim;
@@ -114,7 +114,7 @@ public final class SimCluster {
         server.subresource(
                 "pods",
                 "exec",
-                (caller, request, pod) -> ErrorStatus.response(
+                (_, _, _) -> ErrorStatus.response(
                         501, "NotImplemented", "a simulation runs no program: call SimCluster.onExec"));
         sim.knownCause =
                 () -> EscalationCheck.describe(this).map(text -> text + "\n").orElse("");
@@ -216,7 +216,7 @@ public final class SimCluster {
 
     /** Starts the operator, and restarts it after each crash. */
     public void operator(Program program) {
-        operator(program, request -> true);
+        operator(program, _ -> true);
     }
 
     /**

@@ -133,7 +133,7 @@ public final class SimulatedKind<D> {
     }
 
     private Deque<Outdated<D>> findOutdated(ExternalCall call) {
-        Deque<Outdated<D>> listings = outdated.computeIfAbsent(call.owner(), any -> new ArrayDeque<>());
+        Deque<Outdated<D>> listings = outdated.computeIfAbsent(call.owner(), _ -> new ArrayDeque<>());
         listings.removeIf(listing -> listing.until().compareTo(sim.elapsed()) <= 0);
         return listings;
     }
@@ -216,7 +216,7 @@ public final class SimulatedKind<D> {
                 write.run(new Repeatable(call));
                 return true;
             };
-            var unused = ports.effect(
+            var _ = ports.effect(
                     verb + " " + kind + " " + name,
                     () -> unchecked(body),
                     () -> new UncheckedIOException(new IOException("no reply")));

@@ -221,8 +221,8 @@ public final class SimulatedMembers<D, M> {
                 Integer.parseInt(keyOf(pod).name().substring(set.get().name().length() + 1));
         return Optional.of(new Member<>(
                 pod,
-                disks.computeIfAbsent(volume.get(), any -> new Disk<>(set.get(), ordinal, newDisk.get())),
-                memories.computeIfAbsent(uid + " " + InstanceLabel.countRestarts(pod), any -> newMemory.get())));
+                disks.computeIfAbsent(volume.get(), _ -> new Disk<>(set.get(), ordinal, newDisk.get())),
+                memories.computeIfAbsent(uid + " " + InstanceLabel.countRestarts(pod), _ -> newMemory.get())));
     }
 
     /** By the pod's label, because it has no owner while its StatefulSet is replaced. */

@@ -76,14 +76,14 @@ class InstalledOperatorTest {
     @MethodSource("servers")
     void theOperatorHasItsConversionsAdmissionAndRoles(ConversionServer server) {
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, ports -> operator(server));
+            var cluster = SimCluster.running(sim, _ -> operator(server));
             cluster.create(OLD, "a", new OldSpec("hello"));
             sim.eventually(Duration.ofMinutes(1), "reconciled", () -> isReconciled(cluster, "a"));
-            assertThatThrownBy(() -> cluster.edit(OLD, "a", old -> new OldSpec("")))
+            assertThatThrownBy(() -> cluster.edit(OLD, "a", _ -> new OldSpec("")))
                     .hasMessageContaining("say something");
             cluster.edit(NOTE, "a", note -> new NoteSpec(note.text(), "me"));
             assertThat(cluster.roleUse().forbidden()).isEmpty();
-            cluster.edit(NOTE, "default/a", note -> new NoteSpec("undeclared", null));
+            cluster.edit(NOTE, "default/a", _ -> new NoteSpec("undeclared", null));
             assertThat(cluster.get(NOTE, "a").orElseThrow().spec().author()).isNull();
             sim.eventually(
                     Duration.ofMinutes(1),
@@ -111,7 +111,7 @@ class InstalledOperatorTest {
                         "notes", () -> operator(servers().get(0)).namespaces(List.of("team")))
                 .given(file)
                 .given("{apiVersion:'example.com/v1',kind:Note,metadata:{name:b,namespace:team},spec:{text:no}}")
-                .edit("longer", NOTE, "team/a", note -> new NoteSpec("good morning", null))
+                .edit("longer", NOTE, "team/a", _ -> new NoteSpec("good morning", null))
                 .quietFor(Duration.ofSeconds(10))
                 .eventually(
                         "reconciled", cluster -> isReconciled(cluster, "team/a") && isReconciled(cluster, "team/b"));

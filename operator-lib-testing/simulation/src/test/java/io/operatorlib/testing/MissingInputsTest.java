@@ -32,16 +32,16 @@ class MissingInputsTest {
                         .reads(
                                 V1Secret.class,
                                 Token.class,
-                                (seen, secrets) -> secrets.apply("account")
-                                        .map(secret -> new Token("account"))
+                                (_, secrets) -> secrets.apply("account")
+                                        .map(_ -> new Token("account"))
                                         .orElseThrow())
-                        .polls(Status.class, Duration.ofMinutes(1), seen -> {
+                        .polls(Status.class, Duration.ofMinutes(1), _ -> {
                             throw new IllegalStateException("in the poll");
                         })
-                        .handles(Put.class, (put, seen, context) -> {
+                        .handles(Put.class, (_, _, _) -> {
                             throw new IllegalStateException("in the action");
                         })
-                        .reconcile(seen -> Plan.of(new Status(0)).run(new Put())));
+                        .reconcile(_ -> Plan.of(new Status(0)).run(new Put())));
     }
 
     @Test

@@ -243,7 +243,7 @@ final class Bulletin implements AutoCloseable {
             for (RunningOperator operator : operators) {
                 operator.stop(Duration.ZERO);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -121,7 +121,7 @@ class OperatorBehindProxyIT {
                 ApiFault.Refuse.tooManyRequests(Duration.ofSeconds(1)),
                 ApiFault.Refuse.internalErrors(),
                 ApiFault.Refuse.writes(),
-                new ApiFault.Refuse(any -> true, 504, "Timeout", Duration.ZERO))) {
+                new ApiFault.Refuse(_ -> true, 504, "Timeout", Duration.ZERO))) {
             disturbances.put(
                     "refused-" + refusal.code(),
                     life -> life.proxy().onWrites().first(2).inject(refusal));
@@ -142,7 +142,7 @@ class OperatorBehindProxyIT {
                     scheduler.sleep(Duration.ofMillis(10)); // the operator may start slowly
                 }
                 scheduler.sleep(Duration.ofSeconds(1));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             frozen.end();

@@ -114,6 +114,6 @@ final class Placeholders {
     }
 
     private String named(String type, String value) {
-        return names.computeIfAbsent(type + ":" + value, unknown -> "$" + type + counts.merge(type, 1, Integer::sum));
+        return names.computeIfAbsent(type + ":" + value, _ -> "$" + type + counts.merge(type, 1, Integer::sum));
     }
 }

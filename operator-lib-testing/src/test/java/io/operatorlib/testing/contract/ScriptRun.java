@@ -73,7 +73,7 @@ final class ScriptRun {
     private static String replaced(String text, Placeholders placeholders) {
         try {
             return placeholders.replace(JsonParser.parseString(text)).toString();
-        } catch (JsonParseException e) {
+        } catch (JsonParseException _) {
             return new JsonPrimitive(text.strip()).toString();
         }
     }

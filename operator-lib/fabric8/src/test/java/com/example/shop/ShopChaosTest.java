@@ -18,7 +18,7 @@ class ShopChaosTest {
     // region chaos
     static SimCluster startCluster(Sim sim) {
         var billing = new Accounts();
-        var cluster = SimCluster.running(sim, ports -> ShopOperator.operator(billing));
+        var cluster = SimCluster.running(sim, _ -> ShopOperator.operator(billing));
         SimulatedStorage.addTo(cluster);
         SimulatedWorkloads.addTo(cluster);
         return cluster;
@@ -28,7 +28,7 @@ class ShopChaosTest {
     Stream<DynamicTest> aShopFollowsItsCurrency() {
         var scenario = ChaosScenario.ofFixture("shop", ShopChaosTest::startCluster, cluster -> cluster)
                 .given(SHOP, "a", new Shop.Spec("USD"))
-                .edit("another currency", SHOP, "a", spec -> new Shop.Spec("EUR"))
+                .edit("another currency", SHOP, "a", _ -> new Shop.Spec("EUR"))
                 .withoutCheck("outages", "the billing system does not use SimPorts yet")
                 .exempt("acceptedNames", "shops", "the CRD stays as JOSDK has generated it, and accepts any name")
                 .eventually(

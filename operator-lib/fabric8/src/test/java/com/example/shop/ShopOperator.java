@@ -79,7 +79,7 @@ final class ShopOperator {
                 .owns(V1ConfigMap.class)
                 .owns(V1Deployment.class)
                 .polls(Account.class, Duration.ofMinutes(1), seen -> readAccount(billing, seen))
-                .handles(SetAccount.class, (action, seen, context) -> setAccount(billing, action, seen))
+                .handles(SetAccount.class, (action, seen, _) -> setAccount(billing, action, seen))
                 .cleanup("shops.example.com/finalizer", ShopOperator::closeAccount)
                 .reconcile(ShopOperator::reconcile);
         var options = ControllerOptions.of(SHOP)

@@ -42,7 +42,7 @@ class ShopPlanTest {
         });
         sim.eventually(SOON, "the child exists", () -> cluster.get(SECRET).isPresent());
 
-        cluster.edit(SHOP, "a", spec -> new Shop.Spec("EUR"));
+        cluster.edit(SHOP, "a", _ -> new Shop.Spec("EUR"));
         sim.eventually(SOON, "the child is gone", () -> cluster.get(SECRET).isEmpty());
     }
 
@@ -74,8 +74,8 @@ class ShopPlanTest {
                 .owns(V1Deployment.class)
                 .owns(V1Secret.class)
                 .owns(V1StatefulSet.class)
-                .polls(ShopOperator.Account.class, SOON, seen -> new ShopOperator.Account(true))
-                .cleanup("shops.example.com/finalizer", seen -> Plan.withoutStatus())
+                .polls(ShopOperator.Account.class, SOON, _ -> new ShopOperator.Account(true))
+                .cleanup("shops.example.com/finalizer", _ -> Plan.withoutStatus())
                 .reconcile(reconciler);
         var options = ControllerOptions.of(SHOP)
                 .plainStatus()

@@ -231,7 +231,7 @@ class Fabric8Test {
                     SOON, "the child exists", () -> cluster.get(BROKERS + "/b").isPresent());
             assertThat(cluster.get(BROKERS + "/b").orElseThrow().get("spec")).isEqualTo(Json.parse(SPEC));
 
-            cluster.edit(CLIENT, "a", spec -> new ClientSpec("default", "c"));
+            cluster.edit(CLIENT, "a", _ -> new ClientSpec("default", "c"));
             sim.eventually(
                     SOON,
                     "the former child is gone",

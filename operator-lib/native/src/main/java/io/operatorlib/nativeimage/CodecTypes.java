@@ -74,7 +74,7 @@ final class CodecTypes {
         } else if (type instanceof Class<?> plain && met.add(plain)) {
             try {
                 addClass(plain);
-            } catch (LinkageError | TypeNotPresentException e) {
+            } catch (LinkageError | TypeNotPresentException _) {
                 // The class names an optional dependency that is absent, so a JVM could not encode it either.
             }
         }

@@ -35,7 +35,7 @@ public final class OperatorFeature implements Feature {
         ClassLoader loader = access.getApplicationClassLoader();
         var own = new OperatorJars(access.getApplicationClassPath());
         var types = new CodecTypes(own, loader, type -> register(type, own, access));
-        access.registerSubtypeReachabilityHandler((during, type) -> types.addReachable(type), Object.class);
+        access.registerSubtypeReachabilityHandler((_, type) -> types.addReachable(type), Object.class);
         access.registerReachabilityHandler(during -> addAllKinds(during, own, types), findModelLookup());
         own.listResources().forEach(name -> RuntimeResourceAccess.addResource(loader.getUnnamedModule(), name));
         LogbackMetadata.register(access, own);

@@ -77,7 +77,7 @@ public final class OperatorApplication {
         spring.setRegisterShutdownHook(false);
         try {
             spring.run(properties.toArray(String[]::new));
-        } catch (SpringApplication.AbandonedRunException expected) {
+        } catch (SpringApplication.AbandonedRunException _) {
             // the beans are defined, and the application's runners have not been called
         } catch (RuntimeException e) {
             // Spring would not print an exception that it has logged, and the log is off

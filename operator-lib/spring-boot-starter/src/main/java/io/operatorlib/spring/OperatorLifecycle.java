@@ -76,7 +76,7 @@ public final class OperatorLifecycle implements SmartLifecycle {
         Runnable waiting = () -> {
             try {
                 latch.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         };
@@ -95,7 +95,7 @@ public final class OperatorLifecycle implements SmartLifecycle {
         try {
             boolean inOrder = stopped.stop(shutdownTimeout);
             LOG.info("stopped operator={} in_order={}", operator.name(), inOrder);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             running = null;

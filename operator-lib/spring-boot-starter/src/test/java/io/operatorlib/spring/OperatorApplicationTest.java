@@ -25,7 +25,7 @@ class OperatorApplicationTest {
         @Bean
         Controller<PageSpec, Void> controller() {
             return Controller.of(Kind.of("example.com", "v1", "Page", PageSpec.class, Void.class))
-                    .reconcile(seen -> Plan.withoutStatus());
+                    .reconcile(_ -> Plan.withoutStatus());
         }
 
         @Bean

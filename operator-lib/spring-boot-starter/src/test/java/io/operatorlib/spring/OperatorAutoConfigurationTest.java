@@ -178,7 +178,7 @@ class OperatorAutoConfigurationTest {
                         ControllerOptions.class,
                         () -> ControllerOptions.of(PAGE).actionsMay(V1Pod.class, "get"))
                 .withBean(
-                        AdmissionWebhook.class, () -> AdmissionWebhook.of(PAGE).validates(request -> Verdict.allow()))
+                        AdmissionWebhook.class, () -> AdmissionWebhook.of(PAGE).validates(_ -> Verdict.allow()))
                 .withBean(
                         ConversionServer.class,
                         () -> ConversionServer.at("https://127.0.0.1", "pages").port(0))
@@ -252,7 +252,7 @@ class OperatorAutoConfigurationTest {
             await(() -> !keepsJvmAlive());
         });
         named.withPropertyValues("spring.main.keep-alive=false")
-                .run(context -> assertThat(keepsJvmAlive()).isFalse());
+                .run(_ -> assertThat(keepsJvmAlive()).isFalse());
     }
 
     private static boolean keepsJvmAlive() {

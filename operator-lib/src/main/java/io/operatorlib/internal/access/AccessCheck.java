@@ -82,7 +82,7 @@ public final class AccessCheck {
             } else {
                 LOG.warn("permissions are missing that the operator needs at times missing={}", occasional);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ApiException e) {
             missing = List.of();
@@ -125,7 +125,7 @@ public final class AccessCheck {
         while (true) {
             try {
                 return isGranted(client, permission, namespace);
-            } catch (KubeApi.NoReplyException e) {
+            } catch (KubeApi.NoReplyException _) {
                 scheduler.sleep(AGAIN);
             } catch (ApiException e) {
                 if (e.code() != 429 && e.code() < 500) {

@@ -95,7 +95,7 @@ public final class CleanupAccess {
                 terminating.forEach(this::update);
                 gate.await(ticket, terminating.isEmpty() ? IDLE : AGAIN);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             informers.forEach(Informer::stop);
@@ -127,7 +127,7 @@ public final class CleanupAccess {
                 new RequiredPermission("", "namespaces", namespace, "watch", "", RequiredPermission.Need.AT_TIMES);
         try {
             return AccessCheck.awaitAnswer(client, scheduler, permission, "");
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return false;
         }
     }

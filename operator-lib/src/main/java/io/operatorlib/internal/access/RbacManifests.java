@@ -122,12 +122,12 @@ public final class RbacManifests {
     private static Map<Rule, Set<String>> rules(List<RequiredPermission> some) {
         var verbs = new LinkedHashMap<List<String>, Set<String>>();
         for (RequiredPermission each : some) {
-            verbs.computeIfAbsent(List.of(each.group(), each.resource(), each.object()), any -> new LinkedHashSet<>())
+            verbs.computeIfAbsent(List.of(each.group(), each.resource(), each.object()), _ -> new LinkedHashSet<>())
                     .add(each.verb());
         }
         var rules = new LinkedHashMap<Rule, Set<String>>();
         verbs.forEach((about, allowed) -> rules.computeIfAbsent(
-                        new Rule(about.get(0), about.get(2), List.copyOf(allowed)), any -> new TreeSet<>())
+                        new Rule(about.get(0), about.get(2), List.copyOf(allowed)), _ -> new TreeSet<>())
                 .add(about.get(1)));
         return rules;
     }

@@ -76,7 +76,7 @@ final class CompressedText {
         try {
             inflater.setInput(bytes);
             byte[] plain = new byte[length];
-            int unused = inflater.inflate(plain);
+            int _ = inflater.inflate(plain);
             return plain;
         } catch (DataFormatException e) {
             throw new IllegalStateException("the stored text cannot be decompressed", e);

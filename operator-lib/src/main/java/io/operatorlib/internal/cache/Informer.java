@@ -262,7 +262,7 @@ public final class Informer {
                     state = streamed ? begin() : page();
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             retries.giveUpOrThrow(e);
@@ -339,7 +339,7 @@ public final class Informer {
     private boolean kindAbsent(ApiException refusal) {
         try {
             return servedChanged.isPresent() && refusal.kindNotServed() && client.absent(query.kind());
-        } catch (ApiException | KubeApi.NoReplyException unknown) {
+        } catch (ApiException | KubeApi.NoReplyException _) {
             return false;
         }
     }

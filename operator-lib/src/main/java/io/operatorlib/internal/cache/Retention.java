@@ -9,7 +9,7 @@ import io.operatorlib.internal.kube.ListQuery;
  */
 public interface Retention {
     /** Keeps the content of all objects. */
-    Retention ALL = object -> true;
+    Retention ALL = _ -> true;
 
     /** Keeps no content, and requests none. */
     Retention METADATA = new Retention() {

@@ -49,7 +49,7 @@ public final class Store {
     private List<ChangeHandler> indexes = List.of();
     private Retention retention = Retention.ALL;
     private Set<String> keptManagers = Set.of();
-    private Function<JsonObject, @Nullable Object> summarizer = any -> null;
+    private Function<JsonObject, @Nullable Object> summarizer = _ -> null;
     private boolean metadataOnly; // used only by the informer's thread
 
     /** Held for the time of a look-up. */
@@ -352,7 +352,7 @@ public final class Store {
             objects.put(key, after);
             count(after, 1);
             for (String owner : indexKeys(after)) {
-                byOwner.computeIfAbsent(owner, uid -> new TreeMap<>()).put(key, after);
+                byOwner.computeIfAbsent(owner, _ -> new TreeMap<>()).put(key, after);
             }
         }
     }

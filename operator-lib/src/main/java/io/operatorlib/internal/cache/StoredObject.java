@@ -88,7 +88,7 @@ public final class StoredObject {
      * @throws CodecException if it has no name
      */
     public static StoredObject of(JsonObject json) {
-        return of(json, Projection.whole(), CompressedText::of, any -> null);
+        return of(json, Projection.whole(), CompressedText::of, _ -> null);
     }
 
     /**

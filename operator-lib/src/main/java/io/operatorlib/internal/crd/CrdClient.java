@@ -95,7 +95,7 @@ public final class CrdClient {
         JsonObject review = Json.with(new JsonObject(), "spec", spec);
         try {
             return Json.flag(client.create(REVIEWS, "", review, fieldManager), "status", "allowed");
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return true; // the access review failed: assume yes, and the write will show it
         }
     }
@@ -115,7 +115,7 @@ public final class CrdClient {
     public Optional<LiveCrd> next(LiveCrd known, Duration atMost) throws InterruptedException {
         try (ApiWatch watch = watch(known, known.resourceVersion(), atMost)) {
             return watch.next(atMost) instanceof ApiWatch.Line line ? parseChange(line.json()) : Optional.empty();
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return Optional.empty(); // the watch is not permitted or has failed: the caller polls
         }
     }
@@ -144,7 +144,7 @@ public final class CrdClient {
             }
             return !(next instanceof ApiWatch.Ended)
                     && !(next instanceof ApiWatch.Line line && line.json().startsWith(ERROR));
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return false;
         }
     }
@@ -167,7 +167,7 @@ public final class CrdClient {
             return Json.text(event, "type").equals("MODIFIED")
                     ? Optional.of(new LiveCrd(Json.object(event, "object")))
                     : Optional.empty();
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
     }

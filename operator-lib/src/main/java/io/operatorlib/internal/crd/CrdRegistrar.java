@@ -88,7 +88,7 @@ public final class CrdRegistrar {
      *     safe
      */
     public void register(Crd crd) throws InterruptedException {
-        register(crd, installed -> {});
+        register(crd, _ -> {});
     }
 
     /**

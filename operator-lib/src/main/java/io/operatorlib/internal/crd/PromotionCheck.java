@@ -66,7 +66,7 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
                     resource.remove("status"); // the webhook does not convert it either
                 }
                 try {
-                    var unused = toHub.apply(resource.toString());
+                    var _ = toHub.apply(resource.toString());
                 } catch (RuntimeException | StackOverflowError | AssertionError e) {
                     if (failures.size() <= MAX_NAMED) {
                         failures.add(
@@ -91,7 +91,7 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
                                         key)));
         try {
             if (sameWebhook && live.serves(crd.kind().version())) {
-                list(crd.kind().version(), resource -> {});
+                list(crd.kind().version(), _ -> {});
             }
             return List.of();
         } catch (ApiException e) {

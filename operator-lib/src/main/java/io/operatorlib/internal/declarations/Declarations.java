@@ -73,7 +73,7 @@ public abstract class Declarations<S, T> {
 
     @Value.Default
     public Function<Resource<S, T>, List<Measure>> gauges() {
-        return resource -> List.of();
+        return _ -> List.of();
     }
 
     /** The most reconciles at a time, if the author has stated it. It allows no extra thread. */

@@ -40,7 +40,7 @@ public final class DeclaredSystems {
     private static <S, T, D> DeclaredPoll<S, T> toListing(
             SystemSettings<S, T> system, SystemSettings.KindWithClient<D> kind) {
         var listing = new DeclaredPoll.ExternalObjects<>(system, kind.kind(), kind.client());
-        var poll = new DeclaredPoll<S, T>(kind.kind().type(), seen -> system.interval(), system.deadline(), listing);
+        var poll = new DeclaredPoll<S, T>(kind.kind().type(), _ -> system.interval(), system.deadline(), listing);
         return system.host().map(poll::with).orElse(poll);
     }
 
@@ -65,7 +65,7 @@ public final class DeclaredSystems {
         handlers.add(
                 0,
                 DeclaredHandler.of(
-                        ExternalWrite.class, longest.multipliedBy(2), (write, seen, context) -> write.run(context)));
+                        ExternalWrite.class, longest.multipliedBy(2), (write, _, context) -> write.run(context)));
         return controller.addCleanup(cleanup).withHandlers(handlers);
     }
 

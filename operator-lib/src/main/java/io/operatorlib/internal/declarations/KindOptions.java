@@ -27,7 +27,7 @@ public record KindOptions(
     }
 
     public static final KindOptions DEFAULT =
-            new KindOptions(Backoff.RECONCILE, List.of(), Adoption.NONE, failed -> false, Set.of());
+            new KindOptions(Backoff.RECONCILE, List.of(), Adoption.NONE, _ -> false, Set.of());
 
     public KindOptions and(KindOptions other) {
         var delays = Stream.of(backoff, other.backoff)

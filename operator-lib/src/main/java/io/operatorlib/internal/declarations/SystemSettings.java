@@ -48,7 +48,7 @@ public interface SystemSettings<S, T> {
 
     /** Selects the resources whose objects stay. */
     default Predicate<Resource<S, T>> kept() {
-        return keptIf().orElse(resource -> false);
+        return keptIf().orElse(_ -> false);
     }
 
     @Value.Default

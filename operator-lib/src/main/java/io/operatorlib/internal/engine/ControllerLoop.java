@@ -166,7 +166,7 @@ final class ControllerLoop<S, T> {
 
     @SuppressWarnings("try") // the scope is only closed
     private void reconcileOnce(ResourceKey key, Consumer<String> held) throws InterruptedException {
-        try (var unused = LogScope.open(state.observer.secretsSeenBy(key)::conceal)) {
+        try (var _ = LogScope.open(state.observer.secretsSeenBy(key)::conceal)) {
             Optional<Failure> loss = reconciler.findLossByWrite(key);
             ReconcileResult result = loss.isPresent()
                     ? ReconcileResult.of(new End.Failed(loss.get()))
@@ -322,7 +322,7 @@ final class ControllerLoop<S, T> {
 
     @SuppressWarnings("try") // the scope is only closed
     private void reconcile(ReconcileAttempt attempt) throws InterruptedException {
-        try (var unused = LogScope.open(attempt.secrets()::conceal)) {
+        try (var _ = LogScope.open(attempt.secrets()::conceal)) {
             runAndFinish(attempt);
         }
     }

@@ -76,7 +76,7 @@ final class ControllerState<S, T> implements Workers.Calls {
                 causing(sameAfterAction),
                 new PollMonitor(
                         controller, context.meters, context.settings.has(kind, KindOptions.Flag.EXPECTS_FAILED_POLLS)),
-                Optional.of(context.settings.of(kind).backoff()).filter(any -> context.settings.requiresPolls(kind)),
+                Optional.of(context.settings.of(kind).backoff()).filter(_ -> context.settings.requiresPolls(kind)),
                 context.placesOfPolls(controller),
                 context.largePolls);
         observer.followReads(poller::inputChanged);

@@ -77,7 +77,7 @@ public final class ElectedEngine implements RunningOperator {
             while (true) {
                 scheduler.sleep(FOR_EVER);
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException _) {
             end(mine, leadership);
         }
         if (!stopping) {
@@ -90,8 +90,8 @@ public final class ElectedEngine implements RunningOperator {
     private void discard(Engine mine) {
         scheduler.fork("discard", () -> {
             try {
-                boolean unused = mine.stop(Duration.ZERO);
-            } catch (InterruptedException e) {
+                boolean _ = mine.stop(Duration.ZERO);
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -106,7 +106,7 @@ public final class ElectedEngine implements RunningOperator {
                 if (!ended && mine.hasHangingWork()) {
                     scheduler.sleep(STOP_RETRY_DELAY); // a stop does not wait for such threads
                 }
-            } catch (InterruptedException cutOff) {
+            } catch (InterruptedException _) {
                 time = Duration.ZERO;
                 continue;
             }

@@ -164,7 +164,7 @@ public final class Engine implements RunningOperator {
         context.fenced.lead(Leadership.uncontested());
         var task = context.threads.fork("operator", () -> {
             if (readCrds(held)) {
-                begin(false, loop -> loop.once(held, progress), schemas -> context.claims.ifPresent(Claims::claimAll));
+                begin(false, loop -> loop.once(held, progress), _ -> context.claims.ifPresent(Claims::claimAll));
             }
         });
         starter = task;
@@ -183,7 +183,7 @@ public final class Engine implements RunningOperator {
                     scheduler.sleep(ResourceHolds.RECHECK);
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -211,7 +211,7 @@ public final class Engine implements RunningOperator {
             boolean listsAsLeader = context.fenced.hasLed();
             caches.start();
             context.claims.ifPresent(claims -> claims.start(context.meters));
-            var precedence = context.precedence.filter(any -> exclusive);
+            var precedence = context.precedence.filter(_ -> exclusive);
             precedence.ifPresent(Precedence::confirm); // a Lease's duration passes while this replica waits for its own
             if (exclusive) {
                 context.foreignClaims.ifPresent(ForeignClaims::respect);
@@ -245,7 +245,7 @@ public final class Engine implements RunningOperator {
                 LOG.info("reconciling controllers={}", loops.size());
                 migrations.run(context.fenced);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

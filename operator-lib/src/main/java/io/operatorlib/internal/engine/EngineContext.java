@@ -198,7 +198,7 @@ final class EngineContext {
 
     /** The pacer that all controllers share for an external system. Called only while they are built. */
     CallPacer pacer(String system) {
-        return pacers.computeIfAbsent(system, any -> new CallPacer(scheduler));
+        return pacers.computeIfAbsent(system, _ -> new CallPacer(scheduler));
     }
 
     /** The finalizers of all controllers of a kind, without those of external systems. */

@@ -38,7 +38,7 @@ public record EngineSettings(
     /** The same without event sources, whose threads would block a simulation. */
     public EngineSettings withoutSources() {
         var quiet = new HashMap<>(loops);
-        quiet.replaceAll((kind, loop) ->
+        quiet.replaceAll((_, loop) ->
                 new KindOptions(loop.backoff(), List.of(), loop.adoption(), loop.readyDespite(), loop.keptKeys()));
         return new EngineSettings(namespaces, namespaceLabels, quiet, shard, election, local, flags);
     }

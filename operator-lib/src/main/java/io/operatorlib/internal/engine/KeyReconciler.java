@@ -397,7 +397,7 @@ final class KeyReconciler<S, T> {
         @Nullable Plan<T> plan;
         Set<Class<?>> unknownReads = Set.of();
         try {
-            var unused = ValueInternals.takeUnknownReads(from.seen()); // the engine's own
+            var _ = ValueInternals.takeUnknownReads(from.seen()); // the engine's own
             plan = function.reconcile(from.seen());
             unknownReads = ValueInternals.takeUnknownReads(from.seen());
             if (plan != null && !executor.skipsCleanup(function)) {
@@ -428,7 +428,7 @@ final class KeyReconciler<S, T> {
         return polls.findAmong(unknownReads, from.seen(), !context.settings.requiresPolls(kind))
                 .or(() -> from.gaps()
                         .status()
-                        .filter(any -> unknownReads.contains(Resource.class))
+                        .filter(_ -> unknownReads.contains(Resource.class))
                         .map(why -> new MissingInput(
                                 ", because " + why + ". Correct the status",
                                 /* holdsAllWrites= */ false,
@@ -488,7 +488,7 @@ final class KeyReconciler<S, T> {
     /** The end of a failed poll's message. Without it, nothing would tell a user why the edit that repairs the polled pods is not carried out. */
     private static String describeStop(PlanExecutor.Executed ended) {
         return ended.waiting()
-                .filter(any -> ended.awaitsAnswer())
+                .filter(_ -> ended.awaitsAnswer())
                 .map(stop -> ". Until the poll has an answer, the plan stops at: " + stop.step()
                         + ". If only the rest of the plan can bring that answer, make its changes by hand")
                 .orElse("");
@@ -527,7 +527,7 @@ final class KeyReconciler<S, T> {
     Optional<Failure> findLossByWrite(ResourceKey key) {
         Optional<Failure> loss = context.holds
                 .beforeWrite(new ObjectRef(state.observer.primary(), key))
-                .filter(any -> state.observer
+                .filter(_ -> state.observer
                         .selected(key)
                         .filter(stored -> !stored.deleting())
                         .isPresent());
@@ -555,8 +555,7 @@ final class KeyReconciler<S, T> {
     private ReconcileResult call(ImperativeReconciler<S, T> imperative, ReconcileAttempt attempt)
             throws InterruptedException {
         Optional<Meta> observed = state.observer.meta(attempt.key());
-        var unused =
-                state.repeatedWrites.begin(attempt.key(), scheduler.nanoTime()); // not delayed: its writes are unknown
+        var _ = state.repeatedWrites.begin(attempt.key(), scheduler.nanoTime()); // not delayed: its writes are unknown
         attempt.begin(StepName.PLAN);
         ImperativeReconciler.Answer answer;
         try {

@@ -72,7 +72,7 @@ final class WorkerSupervisor {
                 Duration atMost = untilSearch.compareTo(shortestDeadline) < 0 ? untilSearch : shortestDeadline;
                 gate.await(ticket, workers.untilCheck(atMost));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

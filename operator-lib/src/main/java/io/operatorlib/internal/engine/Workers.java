@@ -149,7 +149,7 @@ final class Workers {
     }
 
     private void startOne() {
-        var unused = start(new Worker());
+        var _ = start(new Worker());
     }
 
     /** Returns false if the workers are stopping. */
@@ -184,11 +184,11 @@ final class Workers {
             for (long ticket = registered.ticket(); task(me) == null; ticket = registered.ticket()) {
                 registered.await(ticket, REGISTRATION_WAIT);
             }
-            var key = me.only == null ? queue.take() : Optional.of(me.only).filter(any -> !isStopping());
+            var key = me.only == null ? queue.take() : Optional.of(me.only).filter(_ -> !isStopping());
             while (key.isPresent() && serve(me, key.get())) {
                 key = queue.take();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             boolean replace;

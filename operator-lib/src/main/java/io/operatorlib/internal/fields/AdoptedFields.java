@@ -173,7 +173,7 @@ public final class AdoptedFields {
             all.merge(
                     List.of(manager, operation, Json.text(like, "subresource"), Json.text(like, "apiVersion")),
                     entry,
-                    (first, next) ->
+                    (first, _) ->
                             Json.with(first, "fieldsV1", ManagedFields.union(ManagedFields.fields(first), fields)));
         }
 

@@ -54,7 +54,7 @@ public final class LiveQuantities {
     /** Pairs items by name, because another manager may have added some. Items without a name are paired in order. */
     private static void keepInItems(List<JsonObject> desired, List<JsonObject> live) {
         var byName = new HashMap<String, ArrayDeque<JsonObject>>();
-        live.forEach(item -> byName.computeIfAbsent(Json.text(item, "name"), any -> new ArrayDeque<>(1))
+        live.forEach(item -> byName.computeIfAbsent(Json.text(item, "name"), _ -> new ArrayDeque<>(1))
                 .add(item));
         for (JsonObject item : desired) {
             ArrayDeque<JsonObject> stored = byName.get(Json.text(item, "name"));
@@ -67,7 +67,7 @@ public final class LiveQuantities {
     private static boolean haveSameAmount(JsonPrimitive planned, JsonPrimitive stored) {
         try {
             return SpecComparison.amount(planned).compareTo(SpecComparison.amount(stored)) == 0;
-        } catch (RuntimeException notAQuantity) {
+        } catch (RuntimeException _) {
             return false; // the API server refuses the value
         }
     }

@@ -100,7 +100,7 @@ public final class NamedItems {
             for (JsonElement item : patch) {
                 JsonElement name = item.getAsJsonObject().get(NAME);
                 JsonElement value = Json.at(item, key);
-                if (value != null && !Json.equal(value, firstValues.computeIfAbsent(name, any -> value))) {
+                if (value != null && !Json.equal(value, firstValues.computeIfAbsent(name, _ -> value))) {
                     shared.add(name);
                 }
             }

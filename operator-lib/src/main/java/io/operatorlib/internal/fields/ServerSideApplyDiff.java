@@ -191,7 +191,7 @@ public final class ServerSideApplyDiff {
             Quantity one = Quantity.fromString(a);
             Quantity other = Quantity.fromString(b);
             return one.getNumber().compareTo(other.getNumber()) == 0 && one.getFormat() == other.getFormat();
-        } catch (RuntimeException notAQuantity) {
+        } catch (RuntimeException _) {
             return false;
         }
     }

@@ -238,7 +238,7 @@ public record RememberedValues(NavigableMap<String, String> values, String origi
     private static JsonObject parse(String text) {
         try {
             return text.startsWith("{") ? Json.parse(text) : new JsonObject();
-        } catch (CodecException damagedByHand) {
+        } catch (CodecException _) {
             return new JsonObject();
         }
     }

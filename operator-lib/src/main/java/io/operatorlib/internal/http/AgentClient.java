@@ -62,7 +62,7 @@ public final class AgentClient {
                 } else if (response.status() == 200) {
                     answers.put(each.getKey(), CODEC.decode(type, response.body()));
                 }
-            } catch (ExecutionException | CodecException e) {
+            } catch (ExecutionException | CodecException _) {
                 // the agent counts as silent, and is missing in the answers
             }
         }

@@ -99,7 +99,7 @@ public final class HealthServer implements AutoCloseable {
     private static Optional<InetAddress> localhost() {
         try {
             return Optional.of(InetAddress.getAllByName("localhost")[0]);
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return Optional.empty();
         }
     }

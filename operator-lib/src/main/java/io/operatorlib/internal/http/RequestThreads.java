@@ -96,7 +96,7 @@ final class RequestThreads implements Executor, AutoCloseable {
                 reached = true;
             }
             lastReply.run();
-            var unused = timer.schedule(this::interrupt, LINGER.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = timer.schedule(this::interrupt, LINGER.toNanos(), TimeUnit.NANOSECONDS);
         }
 
         /** Repeated, because the thread may wait for several things. */
@@ -104,7 +104,7 @@ final class RequestThreads implements Executor, AutoCloseable {
             if (!over) {
                 reached = true;
                 thread.interrupt();
-                var unused = timer.schedule(this::interrupt, LINGER.toNanos(), TimeUnit.NANOSECONDS);
+                var _ = timer.schedule(this::interrupt, LINGER.toNanos(), TimeUnit.NANOSECONDS);
             }
         }
 

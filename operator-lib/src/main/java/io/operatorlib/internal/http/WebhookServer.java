@@ -194,7 +194,7 @@ public final class WebhookServer implements WebhookListener {
             } else {
                 limited(exchange, handler);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             requests.end();
@@ -217,7 +217,7 @@ public final class WebhookServer implements WebhookListener {
             answer(exchange, beginning, handler);
             return;
         }
-        try (var unused = memory.reserveText(size)) {
+        try (var _ = memory.reserveText(size)) {
             Optional<byte[]> body = readRest(exchange.getRequestBody(), beginning, size);
             if (body.isEmpty()) {
                 refuseLongBody(exchange);
@@ -233,7 +233,7 @@ public final class WebhookServer implements WebhookListener {
         int largest = memory.largestBody();
         try {
             return length == null ? largest : (int) Math.min(Long.parseLong(length), largest + 1L);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return largest;
         }
     }
@@ -261,7 +261,7 @@ public final class WebhookServer implements WebhookListener {
                             + " MiB: raise the memory limit of the operator's pod, or make the object smaller");
             return;
         }
-        try (var unused = memory.reserveNeed(need, body.length <= SMALL_BODY)) {
+        try (var _ = memory.reserveNeed(need, body.length <= SMALL_BODY)) {
             call(exchange, body, handler);
         }
     }
@@ -313,7 +313,7 @@ public final class WebhookServer implements WebhookListener {
             exchange.getResponseHeaders().set("Retry-After", "1");
             exchange.getResponseHeaders().set("Connection", "close");
             reply(exchange, 503, "text/plain", "busy, or the request arrives too slowly\n");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return; // the client has gone
         }
     }
@@ -331,7 +331,7 @@ public final class WebhookServer implements WebhookListener {
                 requests.awaitNone(QUIET, LONGEST_WAIT_FOR_QUIET);
             }
             requests.awaitNone(Duration.ZERO, LONGEST_DRAIN);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         server.stop(0);

@@ -171,7 +171,7 @@ public record InstallOptions(
                     && uri.getHost() != null
                     && uri.getPort() != 0
                     && uri.getPort() <= 65_535;
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return false;
         }
     }

@@ -34,7 +34,7 @@ record InstallRules(
         without(needed, operator.settings().withheld()).stream()
                 .collect(Collectors.groupingBy(each -> Objects.requireNonNullElse(each.namespace(), watched)))
                 .forEach((place, there) -> rules.put(place, RbacManifests.ruleTrees(there)));
-        operator.settings().granted().forEach(rules.computeIfAbsent(watched, any -> new JsonArray())::add);
+        operator.settings().granted().forEach(rules.computeIfAbsent(watched, _ -> new JsonArray())::add);
         JsonArray cluster = take(rules, "");
         if (allNamespaces) {
             operator.settings().grantedIfClusterWide().forEach(cluster::add);
@@ -62,7 +62,7 @@ record InstallRules(
                     .map(JsonElement::getAsString)
                     .collect(Collectors.groupingBy(
                             resource -> settings.ownRoles().getOrDefault(resource, rest)))
-                    .forEach((role, resources) -> roles.computeIfAbsent(role, any -> new JsonArray())
+                    .forEach((role, resources) -> roles.computeIfAbsent(role, _ -> new JsonArray())
                             .add(Json.with(rule.getAsJsonObject().deepCopy(), "resources", Json.array(resources))));
         }
         return roles;

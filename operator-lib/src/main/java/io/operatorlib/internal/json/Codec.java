@@ -224,7 +224,7 @@ public final class Codec {
         }
         try {
             return decode(type, status, "status");
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return null;
         }
     }
@@ -370,7 +370,7 @@ public final class Codec {
         if (Adapters.reflective(adapter)) {
             return Optional.empty();
         }
-        return Optional.of(MemberProbe.answers(adapter) ? name -> MemberProbe.reads(adapter, name) : anything -> true);
+        return Optional.of(MemberProbe.answers(adapter) ? name -> MemberProbe.reads(adapter, name) : _ -> true);
     }
 
     /** Writes a value that is an object in JSON. */

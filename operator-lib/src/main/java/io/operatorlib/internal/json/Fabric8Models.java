@@ -116,7 +116,7 @@ public final class Fabric8Models implements TypeAdapterFactory {
         private Duration parseDuration(String text) throws ReflectiveOperationException {
             try {
                 return Durations.parse(text);
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 Object parsed = type.getMethod("parse", String.class).invoke(null, text);
                 return (Duration) type.getMethod("getDuration").invoke(parsed);
             }

@@ -60,7 +60,7 @@ public record JacksonAnnotations(List<Annotation> all) {
     public static Optional<Object> value(Annotation annotation, String attribute) {
         try {
             return Optional.of(annotation.annotationType().getMethod(attribute).invoke(annotation));
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return Optional.empty(); // another version of its library
         }
     }

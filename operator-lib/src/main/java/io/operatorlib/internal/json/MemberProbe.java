@@ -57,8 +57,8 @@ final class MemberProbe {
     static boolean reads(TypeAdapter<?> adapter, String name) {
         var reader = new Recorder("{" + new JsonPrimitive(name) + ":null}");
         try {
-            var unused = adapter.read(reader);
-        } catch (IOException | RuntimeException e) {
+            var _ = adapter.read(reader);
+        } catch (IOException | RuntimeException _) {
             return !reader.skipped; // an object with one member is incomplete, and none is needed
         }
         return !reader.skipped;
@@ -71,11 +71,9 @@ final class MemberProbe {
         var writer = new NameRecorder(names);
         try {
             Object blank = Proxy.newProxyInstance(
-                    type.getClassLoader(),
-                    new Class<?>[] {type},
-                    (proxy, called, arguments) -> BLANKS.get(called.getReturnType()));
+                    type.getClassLoader(), new Class<?>[] {type}, (_, called, _) -> BLANKS.get(called.getReturnType()));
             ((TypeAdapter<Object>) adapter).write(writer, blank);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException _) {
             return names; // no interface, or a value that cannot be blank: what was written before counts
         }
         return names;

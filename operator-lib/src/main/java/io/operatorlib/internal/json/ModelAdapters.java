@@ -93,7 +93,7 @@ final class ModelAdapters implements TypeAdapterFactory {
             var constructor = type.getDeclaredConstructor();
             constructor.setAccessible(true);
             return constructor.newInstance();
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return null; // then Gson reads an absent field as null
         }
     }

@@ -24,7 +24,7 @@ final class NarrowedNumbers {
         protected Boolean computeValue(Class<?> type) {
             try {
                 return JacksonClasses.findReachable(type).stream().anyMatch(NarrowedNumbers::mayHaveOwnAdapter);
-            } catch (LinkageError | TypeNotPresentException | IllegalArgumentException e) {
+            } catch (LinkageError | TypeNotPresentException | IllegalArgumentException _) {
                 return true; // the class of an ignored field may need a missing jar
             }
         }
@@ -56,7 +56,7 @@ final class NarrowedNumbers {
         JsonElement written;
         try {
             written = writeAgain.get();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return; // an adapter may be made only for reading
         }
         compare(json, written, root);
@@ -103,7 +103,7 @@ final class NarrowedNumbers {
             return (written.equals(Integer.toString(exact.intValue()))
                             || written.equals(Long.toString(exact.longValue())))
                     && exact.compareTo(new BigDecimal(written)) != 0;
-        } catch (NumberFormatException hugeExponent) {
+        } catch (NumberFormatException _) {
             return false; // Gson converts no such number, so it has stayed in a tree
         }
     }

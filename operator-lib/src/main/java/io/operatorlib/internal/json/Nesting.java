@@ -53,7 +53,7 @@ public final class Nesting {
             if (reader.peek() == JsonToken.END_DOCUMENT) {
                 return tree;
             }
-        } catch (JsonParseException | IOException tooDeepOrMalformed) {
+        } catch (JsonParseException | IOException _) {
             // the second reading cuts the text, or reports its mistake
         }
         return JsonParser.parseReader(cut(new StringReader(text)));

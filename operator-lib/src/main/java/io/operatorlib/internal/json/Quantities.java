@@ -27,7 +27,7 @@ final class Quantities {
     static String format(Quantity quantity) {
         try {
             return quantity.toSuffixedString();
-        } catch (IllegalArgumentException noSuffix) {
+        } catch (IllegalArgumentException _) {
             BigDecimal number = quantity.getNumber();
             BigDecimal tebis = number.divide(TEBI, 0, RoundingMode.HALF_UP);
             boolean wasRounded = quantity.getFormat() == Quantity.Format.BINARY_SI

@@ -116,7 +116,7 @@ final class RecordAdapters implements TypeAdapterFactory {
                     .anyMatch(form -> {
                         try {
                             return Objects.deepEquals(value, adapter.fromJsonTree(form.get()));
-                        } catch (RuntimeException notOfThisForm) {
+                        } catch (RuntimeException _) {
                             return false;
                         }
                     });

@@ -160,7 +160,7 @@ public record RecordShape(Class<?> type, List<Component> components) {
                 javaName || !ignored,
                 jackson.text("JsonInclude")
                         .or(() -> ofRecord.text("JsonInclude"))
-                        .filter(any -> !javaName)
+                        .filter(_ -> !javaName)
                         .orElse(""),
                 jackson.text("JsonPropertyDescription").orElse(""));
     }

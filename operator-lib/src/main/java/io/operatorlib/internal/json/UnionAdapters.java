@@ -25,7 +25,7 @@ final class UnionAdapters implements TypeAdapterFactory {
         UnionShape shape;
         try {
             shape = UnionShape.of(type.getType());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return null; // the schema of the type is refused with this reason, unless the field is @PreserveUnknown
         }
         var variants = new LinkedHashMap<String, TypeAdapter<Object>>();

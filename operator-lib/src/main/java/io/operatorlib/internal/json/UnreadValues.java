@@ -42,7 +42,7 @@ public final class UnreadValues {
                                 .map(MEMBERS::get)
                                 .anyMatch(members ->
                                         members.open() || !members.skipped().isEmpty());
-            } catch (LinkageError | TypeNotPresentException | IllegalArgumentException e) {
+            } catch (LinkageError | TypeNotPresentException | IllegalArgumentException _) {
                 return false; // the class of an ignored field may need a missing jar, or have no JSON form
             }
         }

@@ -83,7 +83,7 @@ public final class ApiException extends RuntimeException {
     private static JsonObject status(String body) {
         try {
             return Json.parse(body);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return new JsonObject(); // the reply comes from a proxy or an aggregator, not from Kubernetes
         }
     }

@@ -188,7 +188,7 @@ public final class BuiltInKinds {
         try {
             Class<?> model = Class.forName(MODELS + className(kind));
             return Optional.of(model.asSubclass(KubernetesObject.class));
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return Optional.empty();
         }
     }
@@ -216,7 +216,7 @@ public final class BuiltInKinds {
     private static Optional<Type> getter(Class<?> type, String name) {
         try {
             return Optional.of(type.getMethod(name).getGenericReturnType());
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             return Optional.empty();
         }
     }

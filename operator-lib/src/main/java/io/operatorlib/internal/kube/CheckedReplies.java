@@ -53,7 +53,7 @@ public final class CheckedReplies implements KubeApi {
                                 + kind.title());
             }
             return new ApiResponse(response.status(), response.headers(), new ByteArrayInputStream(body));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // without the cause, which may quote the reply
             throw new NoReplyException(what + ": the reply broke off, or did not end within " + timeout);
         }
@@ -62,7 +62,7 @@ public final class CheckedReplies implements KubeApi {
     private static JsonObject parse(byte[] body) {
         try {
             return Json.parse(new String(body, StandardCharsets.UTF_8));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return new JsonObject();
         }
     }

@@ -142,7 +142,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         Response response;
         try {
             response = chain.proceed(chain.request());
-        } catch (ProtocolException e) {
+        } catch (ProtocolException _) {
             throw new ProtocolException("the reply is not valid HTTP"); // without the cause, which quotes the reply
         }
         if (chain.request().method().equals("GET")) {
@@ -228,7 +228,7 @@ public final class ClientJavaKubeApi implements KubeApi {
     private void ping() {
         try {
             ping(UnaryOperator.identity(), KeepAlive.INTERVAL);
-        } catch (NoReplyException e) {
+        } catch (NoReplyException _) {
             // the watches report an outage
         }
     }
@@ -243,7 +243,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         call.timeout().timeout(deadline.toNanos(), TimeUnit.NANOSECONDS);
         try (Response response = call.execute()) {
             // only a reply that was read frees its connection
-            var unused = response.body().byteStream().readNBytes(LONGEST_PING_REPLY);
+            var _ = response.body().byteStream().readNBytes(LONGEST_PING_REPLY);
         } catch (IOException e) {
             throw noReply(request, e);
         }
@@ -312,7 +312,7 @@ public final class ClientJavaKubeApi implements KubeApi {
         } catch (IOException e) {
             throw new NoReplyException(
                     "no credentials for " + connection.server().host() + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw interrupted(request);
         }
     }
@@ -320,7 +320,7 @@ public final class ClientJavaKubeApi implements KubeApi {
     private static boolean renewAccess(Access access, ApiRequest request, long start) {
         try {
             return access.renew(left(request, start));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw interrupted(request);
         }
     }
@@ -360,10 +360,10 @@ public final class ClientJavaKubeApi implements KubeApi {
             watch.begin().get(deadline.toNanos(), TimeUnit.NANOSECONDS);
             keepAlive.noteWatch(watch::isOpen);
             return watch;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             watch.close();
             throw interrupted(request);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             watch.close();
             noteTimeout(access);
             throw noReply(request, new InterruptedIOException());

@@ -89,7 +89,7 @@ final class ExecStreams {
                     return PodRequests.encodeOverflow();
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the runtime sends the status after all output, so the status alone tells whether something is missing
         } finally {
             ended = true;
@@ -106,7 +106,7 @@ final class ExecStreams {
             writeFrame(
                     PING, 0, ByteBuffer.allocate(Integer.BYTES).putInt(number).flip());
             later.accept(() -> ping(number + 2, later));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the reader notices a broken connection
         }
     }
@@ -144,7 +144,7 @@ final class ExecStreams {
                 writeFrame(STDIN, 0, ByteBuffer.wrap(input, at, Math.min(PART_BYTES, input.length - at)));
             }
             writeFrame(STDIN, FIN, ByteBuffer.allocate(0));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // a command may end without reading its input, and the reader notices a broken connection
         }
     }
@@ -183,7 +183,7 @@ final class ExecStreams {
         JsonObject json;
         try {
             json = Json.parse(status.toString(StandardCharsets.UTF_8));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             // without the cause, because a part of a status can quote the arguments
             throw new IOException("the connection ended without an exit code");
         }

@@ -75,7 +75,7 @@ public final class HttpWatch implements ApiWatch, Callback {
         } catch (IOException e) {
             opened.completeExceptionally(e); // if the watch is open, its end reports the problem
             ended();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             over();
         } finally {
             setReader(null);
@@ -108,7 +108,7 @@ public final class HttpWatch implements ApiWatch, Callback {
         JsonObject status;
         try {
             status = Json.parse(text);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             status = new JsonObject();
             status.addProperty("kind", "Status");
             status.addProperty("code", response.code());
@@ -126,7 +126,7 @@ public final class HttpWatch implements ApiWatch, Callback {
     private void ended() {
         try {
             lines.put(new Ended());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             over();
         }
     }

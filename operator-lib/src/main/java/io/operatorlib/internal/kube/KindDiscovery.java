@@ -108,7 +108,7 @@ public final class KindDiscovery {
                 return Optional.empty();
             }
             throw ApiException.of(request, response);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return Optional.empty(); // a page of some proxy
         }
     }

@@ -48,7 +48,7 @@ public final class KubeClient {
 
     /** A client for kinds whose plural and scope are known. */
     public KubeClient(KubeApi api) {
-        this(api, Optional.empty(), any -> true);
+        this(api, Optional.empty(), _ -> true);
     }
 
     /**
@@ -310,7 +310,7 @@ public final class KubeClient {
      */
     public boolean delete(KindRef kind, ResourceKey key, DeleteOptions options) {
         try {
-            JsonObject unused = at(
+            JsonObject _ = at(
                     kind,
                     located -> send(ApiRequest.of(Method.DELETE, located.path(key))
                             .withBody(JSON, options.json().toString())));

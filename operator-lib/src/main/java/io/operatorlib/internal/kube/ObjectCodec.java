@@ -128,7 +128,7 @@ public final class ObjectCodec {
         if (selection.kind().map(ModelKind.class::isInstance).orElse(true)) {
             try {
                 return codec.decode(selection.type(), text);
-            } catch (CodecException e) {
+            } catch (CodecException _) {
                 // the message would name a column of the cached text, which changes with each version of the object
                 return decode(codec, selection, LargeSpecs.parseObject(text));
             }

@@ -76,7 +76,7 @@ public final class PodHttp {
         return new PodHttp(client.newBuilder()
                 .connectionSpecs(List.of(ConnectionSpec.MODERN_TLS))
                 .sslSocketFactory(context.getSocketFactory(), trust)
-                .hostnameVerifier((address, session) -> usual.verify(host, session))
+                .hostnameVerifier((_, session) -> usual.verify(host, session))
                 .build());
     }
 

@@ -78,7 +78,7 @@ final class SilenceCheck {
         }
         Runnable endOldCalls = connections.retire();
         Sentinel next = connections.newSentinel();
-        var unused = next.ping().thenRun(() -> {
+        var _ = next.ping().thenRun(() -> {
             if (replaceSentinel(ping, next)) {
                 Loggers.get(SilenceCheck.class)
                         .warn("the open connections to the API server are silent, and are replaced by new ones");

@@ -44,7 +44,7 @@ final class LeaderThread {
         try {
             work.run(term);
             how = stopping ? End.INTERRUPTED : End.DONE;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             how = stopping ? End.INTERRUPTED : End.FAILED;
         } catch (Exception e) {
             LOG.error("the leader's work failed holder={} term={}", term.holder(), term.term(), e);

@@ -49,7 +49,7 @@ public record Lease(JsonObject object) {
     Instant renewed() {
         try {
             return OffsetDateTime.parse(Json.text(object, "spec", "renewTime")).toInstant();
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return Instant.EPOCH;
         }
     }

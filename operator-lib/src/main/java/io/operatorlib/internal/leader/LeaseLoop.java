@@ -134,14 +134,14 @@ public final class LeaseLoop {
 
     private void step() {
         try {
-            boolean unused = Thread.interrupted(); // the reason for the interrupt is checked below
+            boolean _ = Thread.interrupted(); // the reason for the interrupt is checked below
             LeaderThread present = leader;
             if (present == null) {
                 standBy();
             } else {
                 atWork(present);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             LOG.debug("woken lease={} stopping={}", client, stopping);
         } catch (RuntimeException e) {
             failed(String.valueOf(e.getMessage()));
@@ -161,7 +161,7 @@ public final class LeaseLoop {
     private void pause() {
         try {
             gate.await(gate.ticket(), soon());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             LOG.debug("woken lease={} stopping={}", client, stopping);
         }
     }
@@ -320,7 +320,7 @@ public final class LeaseLoop {
     /** Releases the Lease if this candidate holds it. */
     private void release() {
         try {
-            boolean unused = Thread.interrupted();
+            boolean _ = Thread.interrupted();
             if (machine.unanswered().isPresent()) {
                 seen(client.look(LAST_REQUEST));
             }

@@ -58,7 +58,7 @@ final class LeaseWatch {
                 return open;
             }
             open.close();
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             // no watch is possible now: the caller polls
         }
         return null;
@@ -69,7 +69,7 @@ final class LeaseWatch {
         JsonObject event;
         try {
             event = Json.parse(line);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
         JsonObject object = Json.object(event, "object");

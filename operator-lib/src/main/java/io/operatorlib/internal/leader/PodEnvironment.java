@@ -59,7 +59,7 @@ public final class PodEnvironment {
             return Files.isRegularFile(NAMESPACE)
                     ? Files.readString(NAMESPACE, StandardCharsets.UTF_8).trim()
                     : "default";
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "default";
         }
     }

@@ -169,10 +169,10 @@ public final class Precedence {
     public void follow() {
         try {
             while (state.get() == State.CLEAR) {
-                boolean unused = confirm();
+                boolean _ = confirm();
                 scheduler.sleep(election.retry().multipliedBy(3).dividedBy(4));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -54,9 +54,9 @@ record ClaimChecks(KubeClient client, PodAccess access) {
             boolean lowered = claims.stream().allMatch(claim -> compareRequests(claim, template) > 0);
             for (JsonObject claim : claims) {
                 compare(claim, template, enlargements)
-                        .or(() -> Optional.of(describeLowering(claim, template)).filter(any -> lowered))
+                        .or(() -> Optional.of(describeLowering(claim, template)).filter(_ -> lowered))
                         .ifPresent(problem -> claimsByProblem
-                                .computeIfAbsent(problem, any -> new ArrayList<>())
+                                .computeIfAbsent(problem, _ -> new ArrayList<>())
                                 .add(Json.key(claim).name()));
             }
         }

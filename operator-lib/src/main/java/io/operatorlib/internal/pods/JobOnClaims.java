@@ -81,7 +81,7 @@ public final class JobOnClaims {
         if (!run.hasInput(job) || Revision.of(job).isEmpty()) {
             return new Decision(run.hasInput(job) ? WorkloadProgress.NOT_BEGUN : run.progress(), run.addTo(plan));
         }
-        Optional<WorkloadProgress> missing = claims.findMissing().filter(any -> !done);
+        Optional<WorkloadProgress> missing = claims.findMissing().filter(_ -> !done);
         if (missing.isPresent()) {
             return new Decision(missing.get(), plan);
         }

@@ -176,7 +176,7 @@ public final class JobRun {
         }
         Plan<T> deleted = plan.delete(job, DeletionPropagation.FOREGROUND);
         return Revision.compare(desired, job, SpecComparison::findReordering)
-                .filter(any -> revision.ofSpec())
+                .filter(_ -> revision.ofSpec())
                 .map(warning -> deleted.warningEvent(
                         "OrderChanged", "Job " + job.getMetadata().getName() + ": " + warning))
                 .orElse(deleted);

@@ -124,7 +124,7 @@ public final class MarkedClaims {
 
     /** Two resources with one mark would overwrite each other's data without end. */
     private Optional<WorkloadProgress> findForeignMark(Work work) {
-        return text().filter(any -> wasDoneHere(work))
+        return text().filter(_ -> wasDoneHere(work))
                 .map(other -> WorkloadProgress.NOT_BEGUN.needing("somebody has changed " + this + " to " + other
                         + ". To do the work again, annotate the claim with " + annotation() + "='' (an empty value)"));
     }
@@ -218,7 +218,7 @@ public final class MarkedClaims {
         Plan<Void> none = Plan.withoutStatus();
         Plan<Void> plan = text().map(text -> mark(none, text)).orElse(none);
         return seen.remembered(work.record())
-                .filter(any -> !present.isEmpty() && findRecordedUids(work).isEmpty())
+                .filter(_ -> !present.isEmpty() && findRecordedUids(work).isEmpty())
                 .map(value -> bind(plan, work, ClaimsOfRecord.format(value, uids())))
                 .orElse(plan);
     }
@@ -245,7 +245,7 @@ public final class MarkedClaims {
         var work = new Work(checkText(text), key, text);
         boolean done = isDone(work);
         Plan<Void> known = done ? finish(Plan.withoutStatus(), work) : preserve(work);
-        Optional<String> obstacle = findObstacle(work).filter(any -> !done).map(WorkloadProgress::message);
+        Optional<String> obstacle = findObstacle(work).filter(_ -> !done).map(WorkloadProgress::message);
         Plan<Void> plan = known;
         if (!done && obstacle.isEmpty()) {
             // this value is never stored. It tells this run from that of an equal action for other claims or another

@@ -123,7 +123,7 @@ public final class MemberPlanner {
         Optional<String> obstacle = findKeptClaims(size, /* deletesSoon= */ policy == FormerClaims.DELETED && size > 0);
         Optional<String> awaited = obstacle.or(
                 () -> Optional.of("the members are known, and their number stays " + size + " meanwhile: " + problem)
-                        .filter(any -> size != wanted));
+                        .filter(_ -> size != wanted));
         return new Decision(
                 size,
                 toRecords(size, countedBefore),
@@ -301,7 +301,7 @@ public final class MemberPlanner {
             return Optional.of(MemberClaims.LEFT);
         }
         return Optional.of(MemberClaims.FOUND)
-                .filter(any ->
+                .filter(_ ->
                         hasPlace || live.filter(MemberPlanner::hasSeenItsSpec).isPresent());
     }
 

@@ -23,7 +23,7 @@ public record PendingMark(String key, String text, Map<String, String> claims) {
             return stored.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Codec.SHARED.decode(PendingMark.class, Json.parse(stored)));
-        } catch (CodecException damagedByHand) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
     }

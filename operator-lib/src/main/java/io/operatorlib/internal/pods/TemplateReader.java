@@ -96,7 +96,7 @@ public final class TemplateReader {
             Type[] arguments = generic.getActualTypeArguments();
             return generic.getRawType() == List.class
                     ? list(json, arguments[0], name, path, merged)
-                    : object(json, path, merged, key -> Optional.of(arguments[1]));
+                    : object(json, path, merged, _ -> Optional.of(arguments[1]));
         }
         var raw = (Class<?>) type;
         if (raw.getPackageName().equals(V1ObjectMeta.class.getPackageName())) {
@@ -218,7 +218,7 @@ public final class TemplateReader {
     private static boolean isWhole(JsonElement number, int bits) {
         try {
             return number.getAsBigDecimal().toBigIntegerExact().bitLength() < bits;
-        } catch (ArithmeticException | NumberFormatException e) {
+        } catch (ArithmeticException | NumberFormatException _) {
             return false;
         }
     }
@@ -226,7 +226,7 @@ public final class TemplateReader {
     private static boolean decodes(JsonElement json, Class<?> type) {
         try {
             return type.isInstance(Codec.SHARED.decode(type, json));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return false;
         }
     }

@@ -96,7 +96,7 @@ public final class WorkloadInspector {
                 }
             }
         }
-        resources.compute(seen.meta().key(), (key, any) -> now.isEmpty() ? null : now);
+        resources.compute(seen.meta().key(), (_, _) -> now.isEmpty() ? null : now);
         now.values().stream()
                 .filter(entry -> entry.findings().pending())
                 .forEach(entry -> again.accept(AGAIN.delay(entry.times())));

@@ -71,7 +71,7 @@ public final class Shares<K> {
         }
 
         Set<K> line(Rank rank) {
-            return lines.computeIfAbsent(rank, any -> new LinkedHashSet<>());
+            return lines.computeIfAbsent(rank, _ -> new LinkedHashSet<>());
         }
 
         boolean hasPlaceFor(Rank rank) {
@@ -108,7 +108,7 @@ public final class Shares<K> {
             return false;
         }
         leaveLine(key);
-        Server<K> server = servers.computeIfAbsent(share, any -> new Server<>(share.places()));
+        Server<K> server = servers.computeIfAbsent(share, _ -> new Server<>(share.places()));
         var ticket = new Ticket(share, rank);
         if (server.hasPlaceFor(rank)) {
             server.count(rank, 1);

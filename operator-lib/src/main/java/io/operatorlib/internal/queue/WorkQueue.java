@@ -216,7 +216,7 @@ public final class WorkQueue<K> {
         synchronized (this) {
             admitDue(now);
             taken = ready.remove(key);
-            taken.ifPresent(any -> states.put(key, State.RUNNING));
+            taken.ifPresent(_ -> states.put(key, State.RUNNING));
             woken = toWake(now);
         }
         woken.ifPresent(Scheduler.Gate::open);

@@ -62,7 +62,7 @@ public record Advice(CrdManifest before, CrdManifest after, List<SchemaChange> b
                         + (needsRevision(number) ? "raise its revision to " + number + ", and " : "")
                         + "give it the annotation " + AcceptedNarrowing.ANNOTATION + ": \"" + number
                         + "\", as Crd.acceptNarrowing(" + number + ") does" + warnOfRootRule())
-                .filter(any -> narrows());
+                .filter(_ -> narrows());
     }
 
     private boolean narrows() {

@@ -200,7 +200,7 @@ record Attributes(List<SchemaProperty> properties, List<String> computed) {
             method.setAccessible(true);
             @Nullable Object value = method.invoke(blank);
             return value instanceof Optional<?> optional ? optional.map(it -> it) : Optional.ofNullable(value);
-        } catch (ReflectiveOperationException | RuntimeException e) {
+        } catch (ReflectiveOperationException | RuntimeException _) {
             return Optional.empty();
         }
     }

@@ -92,7 +92,7 @@ final class Constraints {
             only(it, path, type, "array", "object");
             schema.addProperty("x-kubernetes-" + (type.equals("array") ? "list" : "map") + "-type", "atomic");
         });
-        on(field, EmbeddedResource.class, it -> {
+        on(field, EmbeddedResource.class, _ -> {
             schema.addProperty("type", "object");
             schema.addProperty("x-kubernetes-embedded-resource", true);
             schema.addProperty("x-kubernetes-preserve-unknown-fields", true);

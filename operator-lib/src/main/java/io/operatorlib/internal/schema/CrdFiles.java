@@ -141,7 +141,7 @@ public final class CrdFiles {
     /** The schemas of {@code oneOf} and its like are compared as a whole, and often name a property without a value. */
     private static void normalizeConstraint(JsonObject schema) {
         JsonObject properties = Json.object(schema, "properties");
-        properties.asMap().replaceAll((name, inner) -> inner.isJsonNull() ? new JsonObject() : inner);
+        properties.asMap().replaceAll((_, inner) -> inner.isJsonNull() ? new JsonObject() : inner);
         if (properties.isEmpty()) {
             schema.remove("properties");
         }

@@ -81,7 +81,7 @@ public final class InstalledSchema {
     }
 
     private static Renamings renamingsOf(Kind<?, ?> kind) {
-        return RENAMED.computeIfAbsent(kind, any -> {
+        return RENAMED.computeIfAbsent(kind, _ -> {
             TypeSchemas plain = inspect(kind, JavaNames.ALL);
             return new Renamings(findRenamed(plain), findRenamedFields(plain));
         });
@@ -161,7 +161,7 @@ public final class InstalledSchema {
                 if (!ForeignClasses.includes(part.getValue())) {
                     schemas.of(part.getValue(), part.getKey());
                 }
-            } catch (IllegalArgumentException noSchema) {
+            } catch (IllegalArgumentException _) {
                 // only a kind that has a Crd needs one; the members up to this point are known
             }
         }

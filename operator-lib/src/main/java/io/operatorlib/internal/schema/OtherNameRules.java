@@ -155,7 +155,7 @@ public final class OtherNameRules {
         own.stream()
                 .filter(rule -> !MovedRule.isEquality(rule))
                 .forEach(rule -> MovedRule.of(rule, schema, values.before(), values.after())
-                        .filter(any -> !hasOtherNames(schema))
+                        .filter(_ -> !hasOtherNames(schema))
                         .ifPresentOrElse(rules::add, () -> warnOfGap(values.path(), "")));
         var parts = new Values(values.path(), values.before(), values.after(), fixed);
         JsonObject properties = Json.object(schema, "properties");

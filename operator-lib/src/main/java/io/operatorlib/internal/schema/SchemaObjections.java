@@ -41,7 +41,7 @@ public final class SchemaObjections {
         return find(object, schema, (pattern, text) -> {
             try {
                 return pattern.contains("[:") || matchInJava(pattern, text);
-            } catch (PatternSyntaxException | StackOverflowError ofGo) {
+            } catch (PatternSyntaxException | StackOverflowError _) {
                 return true;
             }
         });

@@ -358,7 +358,7 @@ public final class TypeSchemas {
             // Gson creates a list for any collection that it does not know
             return List.of(List.class, Set.class, Map.class, Collection.class).contains(raw)
                     || raw.isInstance(codec.decode(type, empty, ""));
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return false;
         }
     }
@@ -400,8 +400,8 @@ public final class TypeSchemas {
                     + " @PreserveUnknown and register a TypeAdapterFactory");
         }
         // The operator writes the status, including derived attributes. The engine does not need to read it back.
-        Predicate<String> shows = status ? codec.membersWritten(type) : none -> false;
-        var attributes = Attributes.of(type, codec, reads.orElse(anything -> true), shows);
+        Predicate<String> shows = status ? codec.membersWritten(type) : _ -> false;
+        var attributes = Attributes.of(type, codec, reads.orElse(_ -> true), shows);
         attributes.computed().forEach(name -> computed.add(path + "." + name));
         return object(raw, attributes.properties(), path);
     }
@@ -490,7 +490,7 @@ public final class TypeSchemas {
                 schema.addProperty("description", OtherNames.IGNORED);
             }
             return Optional.of(schema);
-        } catch (IllegalArgumentException noSchema) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

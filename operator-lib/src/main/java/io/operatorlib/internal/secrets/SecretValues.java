@@ -92,7 +92,7 @@ public record SecretValues(Set<String> texts) {
         try {
             String text = new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
             return text.indexOf('\uFFFD') < 0 ? text : base64;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return base64; // a plan has put plain text there, which the API server will refuse
         }
     }

@@ -49,7 +49,7 @@ public final class ApplyGroups {
             for (Step member : step instanceof Step.Together ? step.parts() : List.of(step)) {
                 KubernetesObject object = findMovable(member);
                 if (object != null) {
-                    run.computeIfAbsent(rank(object), any -> new ArrayList<>()).add(member);
+                    run.computeIfAbsent(rank(object), _ -> new ArrayList<>()).add(member);
                 }
             }
             if (findMovable(step) == null) {
@@ -98,7 +98,7 @@ public final class ApplyGroups {
                 namespacesByName.clear();
                 start = i;
             }
-            namespacesByName.computeIfAbsent(name, any -> new HashSet<>()).add(namespace);
+            namespacesByName.computeIfAbsent(name, _ -> new HashSet<>()).add(namespace);
         }
         addDistinct(peers.subList(start, peers.size()), arranged);
     }

@@ -65,7 +65,7 @@ final class BouncyCastlePem {
                 }
             }
             return Optional.empty();
-        } catch (IOException | DecoderException e) {
+        } catch (IOException | DecoderException _) {
             return Optional.empty();
         }
     }

@@ -116,7 +116,7 @@ public final class Certificates {
                 new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth),
                 now,
                 validity,
-                builder -> {});
+                _ -> {});
     }
 
     /** The DNS names and IP addresses for which a certificate is valid. */
@@ -127,7 +127,7 @@ public final class Certificates {
             if (alternatives != null) {
                 alternatives.forEach(each -> names.add(String.valueOf(each.get(1))));
             }
-        } catch (CertificateParsingException e) {
+        } catch (CertificateParsingException _) {
             return Set.of();
         }
         return names;
@@ -158,7 +158,7 @@ public final class Certificates {
                 .flatMap(part -> Stream.of(part.getTypesAndValues()))
                 .filter(attribute -> attribute.getType().equals(BCStyle.CN))
                 .map(attribute -> attribute.getValue() instanceof ASN1String text ? text.getString() : "")
-                .reduce((first, last) -> last);
+                .reduce((_, last) -> last);
     }
 
     private static Credential issue(

@@ -48,7 +48,7 @@ public final class Pem {
                 certificates.add((X509Certificate) certificate);
             }
             return certificates;
-        } catch (CertificateException | IOException e) {
+        } catch (CertificateException | IOException _) {
             return List.of();
         }
     }
@@ -62,7 +62,7 @@ public final class Pem {
     private static Optional<byte[]> decode(String base64) {
         try {
             return Optional.of(Base64.getMimeDecoder().decode(base64));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
@@ -77,7 +77,7 @@ public final class Pem {
     private static Optional<PrivateKey> key(String algorithm, PKCS8EncodedKeySpec spec) {
         try {
             return Optional.of(KeyFactory.getInstance(algorithm).generatePrivate(spec));
-        } catch (InvalidKeySpecException | NoSuchAlgorithmException e) {
+        } catch (InvalidKeySpecException | NoSuchAlgorithmException _) {
             return Optional.empty(); // a key of another kind
         }
     }

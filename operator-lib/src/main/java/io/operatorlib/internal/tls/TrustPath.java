@@ -97,7 +97,7 @@ public record TrustPath(List<X509Certificate> certificates) {
         try {
             certificate.verify(issuer.getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }
@@ -131,7 +131,7 @@ public record TrustPath(List<X509Certificate> certificates) {
         try {
             var usages = certificate.getExtendedKeyUsage();
             return usages == null || usages.contains(usage) || usages.contains(ANY_USAGE);
-        } catch (CertificateParsingException e) {
+        } catch (CertificateParsingException _) {
             return false;
         }
     }
@@ -204,9 +204,9 @@ public record TrustPath(List<X509Certificate> certificates) {
                     }
                 }
                 return Optional.empty();
-            } catch (NameConstraintValidatorException e) {
+            } catch (NameConstraintValidatorException _) {
                 return Optional.of("may not sign for the name " + name + ", by its name constraints");
-            } catch (IOException | CertificateParsingException | IllegalArgumentException e) {
+            } catch (IOException | CertificateParsingException | IllegalArgumentException _) {
                 return Optional.of("has name constraints that cannot be read");
             }
         }

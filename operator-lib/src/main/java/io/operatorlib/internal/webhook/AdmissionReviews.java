@@ -225,7 +225,7 @@ public final class AdmissionReviews {
             return deny(503, "ServiceUnavailable", String.valueOf(e.getMessage()));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             SecretValues values = SecretValues.ofAll(secrets);
-            try (var unused = LogScope.open(values::conceal)) {
+            try (var _ = LogScope.open(values::conceal)) {
                 LOG.error("an admission function failed webhook={} object={}", phase.nameOf(webhook), typed.key(), e);
             }
             return deny(
@@ -270,7 +270,7 @@ public final class AdmissionReviews {
                                 : () -> codec.decode(kind.status(), status, "status"));
         try {
             return Json.at(request, "oldObject") instanceof JsonObject old ? typed.replacing(spec(kind, old)) : typed;
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return typed; // the update repairs the object
         }
     }
@@ -329,7 +329,7 @@ public final class AdmissionReviews {
         JsonElement before;
         try {
             before = codec.encode(request.spec(), type);
-        } catch (CodecException sentNull) {
+        } catch (CodecException _) {
             // a null that the user has sent in a free-form field is no mistake of the function
             before = codec.encodeWithNulls(request.spec(), type);
             return new Change(before, codec.encodeWithNulls(result(function.apply(request)), type));

@@ -73,7 +73,7 @@ final class CaBundleSync {
         latest.keySet().retainAll(List.of(webhook));
         return latest.computeIfAbsent(
                 webhook,
-                any -> new CrdManifest(Json.parse(crd.convertedBy(webhook).json())).conversion());
+                _ -> new CrdManifest(Json.parse(crd.convertedBy(webhook).json())).conversion());
     }
 
     /**

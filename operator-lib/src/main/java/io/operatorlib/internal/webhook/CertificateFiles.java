@@ -54,7 +54,7 @@ record CertificateFiles(Path folder) {
             signature.initVerify(certificate.getPublicKey());
             signature.update(certificate.getEncoded());
             return signature.verify(signed);
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

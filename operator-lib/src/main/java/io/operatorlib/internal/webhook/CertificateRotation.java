@@ -77,7 +77,7 @@ record CertificateRotation(Set<String> names, Duration authorityValidity, Durati
         try {
             certificate.verify(authority.getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

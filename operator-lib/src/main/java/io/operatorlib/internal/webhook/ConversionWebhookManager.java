@@ -248,7 +248,7 @@ public final class ConversionWebhookManager implements RunningWebhook {
                 }
                 scheduler.sleep(soon ? pace.look().dividedBy(10) : pace.look());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -72,7 +72,7 @@ final class MountedWebhook implements RunningWebhook {
                 converted.forEach(crd -> findInstalled(crd).ifPresent(live -> undeclared.update(crd, live)));
                 scheduler.sleep(INTERVAL);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -100,7 +100,7 @@ final class MountedWebhook implements RunningWebhook {
     private Optional<JsonObject> findInstalled(Crd crd) {
         try {
             return client.find(CrdManifest.KIND, new ResourceKey("", crd.name()));
-        } catch (ApiException | KubeApi.NoReplyException e) {
+        } catch (ApiException | KubeApi.NoReplyException _) {
             return Optional.empty(); // the registration reports a CRD that cannot be read
         }
     }

@@ -126,7 +126,7 @@ final class SpecChanges {
         var free = new HashMap<Object, Deque<Integer>>();
         for (int place = 0; place < taken.length; place++) {
             if (!taken[place]) {
-                free.computeIfAbsent(keyBefore.apply(place), any -> new ArrayDeque<>())
+                free.computeIfAbsent(keyBefore.apply(place), _ -> new ArrayDeque<>())
                         .add(place);
             }
         }

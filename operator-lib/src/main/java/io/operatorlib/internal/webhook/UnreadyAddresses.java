@@ -91,7 +91,7 @@ public final class UnreadyAddresses {
                 while (true) {
                     scheduler.sleep(tryCheck());
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -43,7 +43,7 @@ record WebhookCertificates(
         try {
             byte[] bytes = Base64.getDecoder().decode(Json.text(secret, "data", name));
             return new String(bytes, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return "";
         }
     }

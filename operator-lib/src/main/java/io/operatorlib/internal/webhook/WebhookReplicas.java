@@ -117,7 +117,7 @@ final class WebhookReplicas {
     }
 
     private Optional<Boolean> ask(Pod pod, KindRef kind, String apiVersion, String authorities) {
-        Map<String, Boolean> known = answers.computeIfAbsent(pod, fresh -> new HashMap<>());
+        Map<String, Boolean> known = answers.computeIfAbsent(pod, _ -> new HashMap<>());
         String question = kind + " " + apiVersion;
         if (!known.containsKey(question)) {
             if (silent.contains(pod)) {
@@ -131,7 +131,7 @@ final class WebhookReplicas {
                         review(kind, apiVersion));
                 String status = Json.text(Json.parse(answer), "response", "result", "status");
                 known.put(question, status.equals("Success"));
-            } catch (IOException | CodecException e) {
+            } catch (IOException | CodecException _) {
                 silent.add(pod);
                 return Optional.empty();
             }

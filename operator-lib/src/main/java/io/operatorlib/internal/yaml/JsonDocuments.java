@@ -31,7 +31,7 @@ final class JsonDocuments {
             JsonElement object = value(in, 0);
             position = end;
             return Optional.of(object);
-        } catch (IOException notJson) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -78,7 +78,7 @@ final class YamlDocuments {
         } catch (ReaderException e) {
             throw new IllegalArgumentException(
                     String.format("it is not valid YAML: remove the control character U+%04X", e.getCodePoint()));
-        } catch (YAMLException | NumberFormatException | IndexOutOfBoundsException e) {
+        } catch (YAMLException | NumberFormatException | IndexOutOfBoundsException _) {
             throw refused("it is not valid YAML");
         }
     }

@@ -118,7 +118,7 @@ class InformerTest {
         var syncedWhenTold = new ArrayList<Boolean>();
         cluster.put("a", "1");
         var made = new Informer[1];
-        made[0] = fixture.informer(change -> syncedWhenTold.add(made[0].synced()));
+        made[0] = fixture.informer(_ -> syncedWhenTold.add(made[0].synced()));
         made[0].run();
 
         assertThat(syncedWhenTold).containsExactly(false);
@@ -168,7 +168,7 @@ class InformerTest {
         var seen = new ArrayList<InformerHealth>();
         cluster.put("a", "1");
         var made = new Informer[1];
-        made[0] = fixture.informer(change -> seen.add(made[0].health()));
+        made[0] = fixture.informer(_ -> seen.add(made[0].health()));
         cluster.then(() -> seen.add(made[0].health()));
         made[0].run();
 

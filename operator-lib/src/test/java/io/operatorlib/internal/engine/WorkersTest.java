@@ -41,7 +41,7 @@ class WorkersTest {
                         Tracing.Trace.NONE,
                         new SeenSecrets(key, Interners.newWeakInterner())),
                 body,
-                turn -> {},
+                _ -> {},
                 new PlaceRules(1, Optional.empty()),
                 new FreshKeys(),
                 new Workers.Calls() {

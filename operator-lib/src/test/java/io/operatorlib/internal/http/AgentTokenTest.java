@@ -105,9 +105,7 @@ class AgentTokenTest {
             assertThat(awaitAnswer(agents)).hasSize(1);
 
             for (var wrong : List.<UnaryOperator<String>>of(
-                    request -> "",
-                    request -> token.signReply(requests.get(0), body),
-                    request -> token.signReply(request, "{}"))) {
+                    _ -> "", _ -> token.signReply(requests.get(0), body), request -> token.signReply(request, "{}"))) {
                 signing.set(wrong);
                 assertThat(ask(agents, TOKEN)).isEmpty();
             }

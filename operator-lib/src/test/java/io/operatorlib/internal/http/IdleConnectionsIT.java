@@ -40,7 +40,7 @@ class IdleConnectionsIT {
                     Certificates.serving(authority, "server", List.of("127.0.0.1"), Instant.now(), Duration.ofDays(1));
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             try (var server = WebhookServer.start(
-                    address, Map.of("/convert", ReviewHandler.of(body -> "{}", body -> body.length)))) {
+                    address, Map.of("/convert", ReviewHandler.of(_ -> "{}", body -> body.length)))) {
                 server.serve(serving.key(), List.of(serving.certificate()));
                 var tls = ClientSslContext.trusted(List.of(authority.certificate()))
                         .getSocketFactory();
@@ -66,7 +66,7 @@ class IdleConnectionsIT {
                     next = connection.getInputStream().read();
                 } while (next >= 0 && next != '}');
                 return next >= 0;
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return false;
             }
         }

@@ -123,7 +123,7 @@ class WebhookServerTest {
             assertThat(send("POST", "/convert", new byte[ReviewMemory.LARGEST_BODY + 1])
                             .status())
                     .isEqualTo(413);
-        } catch (IOException e) {
+        } catch (IOException _) {
             assertThat(send("POST", "/convert", bytes("1")).status()).isEqualTo(200);
         }
     }
@@ -193,7 +193,7 @@ class WebhookServerTest {
         var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var busy = WebhookServer.start(
                 any,
-                onConvert(body -> {
+                onConvert(_ -> {
                     entered.countDown();
                     await(leave);
                     return "{}";
@@ -241,7 +241,7 @@ class WebhookServerTest {
 
     @Test
     void connectionsThatWereNeverUsedHoldUpNoRequestAndStayUsable() throws Exception {
-        try (var busy = start(body -> "{}", LONG, false)) {
+        try (var busy = start(_ -> "{}", LONG, false)) {
             var unused = new ArrayList<SSLSocket>();
             for (int i = 0; i < 50; i++) {
                 unused.add(connect(busy));
@@ -258,7 +258,7 @@ class WebhookServerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 2 * WebhookServer.SMALL_BODY})
     void aBodyOfUnknownSizeThatIsLateHoldsUpNoOtherRequest(int arrived) throws Exception {
-        try (var busy = start(body -> "{}", LONG, false);
+        try (var busy = start(_ -> "{}", LONG, false);
                 var late = connect(busy)) {
             assertThat(exchange(late, "Transfer-Encoding: chunked\r\nExpect: 100-continue", ""))
                     .startsWith("HTTP/1.1 100");
@@ -300,7 +300,7 @@ class WebhookServerTest {
 
     @Test
     void aServerThatAwaitsQuietGoesOnAnsweringAndAsksItsClientsToLeave() throws Exception {
-        try (var leaving = start(body -> "{}", LONG, true);
+        try (var leaving = start(_ -> "{}", LONG, true);
                 var kept = connect(leaving)) {
             assertThat(exchange(kept, "Content-Length: 1", "1")).doesNotContainIgnoringCase("Connection: close");
             var closer = new Thread(leaving::close);

@@ -120,7 +120,7 @@ class CodecTest {
         private static Stream<Class<?>> named(String name) {
             try {
                 return Stream.of(Class.forName(name));
-            } catch (ClassNotFoundException e) {
+            } catch (ClassNotFoundException _) {
                 return Stream.empty();
             }
         }

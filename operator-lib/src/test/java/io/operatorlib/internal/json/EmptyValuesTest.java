@@ -127,7 +127,7 @@ class EmptyValuesTest {
 
     @Test
     void anAdmissionWebhookCanEmptyAListThatHasADefault() {
-        var webhook = AdmissionWebhook.of(FIREWALL).defaults(request -> new Firewall(List.of()));
+        var webhook = AdmissionWebhook.of(FIREWALL).defaults(_ -> new Firewall(List.of()));
 
         String answer = new AdmissionReviews(List.of(webhook)).answer(AdmissionPhase.DEFAULT, """
                 {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {"uid": "u",

@@ -117,7 +117,7 @@ class NestingTest {
     void thePartsOfATextAreItsObjectsAtOneLevel(int seed) {
         var random = new Random(seed);
         List<String> objects = IntStream.range(0, 20)
-                .mapToObj(any -> generate(random, 2 + random.nextInt(8)).toString())
+                .mapToObj(_ -> generate(random, 2 + random.nextInt(8)).toString())
                 .toList();
         var split = new SplitJson(("{\"other\":[[1]],\"items\":" + objects + "}").getBytes(UTF_8), 3);
 

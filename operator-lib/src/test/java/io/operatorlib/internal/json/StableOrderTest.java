@@ -18,7 +18,7 @@ class StableOrderTest {
     private static final List<String> SORTED =
             List.of("app", "env", "name", "owner", "part", "release", "shard", "team", "tier", "zone");
     private static final Map<String, String> SHUFFLED =
-            SORTED.stream().collect(Collectors.toUnmodifiableMap(key -> key, key -> "x"));
+            SORTED.stream().collect(Collectors.toUnmodifiableMap(key -> key, _ -> "x"));
 
     record Spec(Set<?> zones, Map<String, ?> labels) {}
 

@@ -62,7 +62,7 @@ class ClientJavaKubeApiTest {
                         String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")),
                         new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
                 answer.give(exchange);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -194,7 +194,7 @@ class ClientJavaKubeApiTest {
         var waiting = new Thread(() -> {
             try {
                 api.send(get("/x")).close();
-            } catch (KubeApi.NoReplyException e) {
+            } catch (KubeApi.NoReplyException _) {
                 interrupted.add(Thread.currentThread().isInterrupted());
             }
         });
@@ -260,7 +260,7 @@ class ClientJavaKubeApiTest {
         var reader = new Thread(() -> {
             try {
                 read.add(watch.next(LONG));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -19,7 +19,7 @@ class ConnectionsTest {
     private final AtomicInteger pings = new AtomicInteger();
     private final AtomicInteger checks = new AtomicInteger();
     private final KeepAlive keepAlive =
-            new KeepAlive((delay, task) -> timers.add(task), pings::incrementAndGet, checks::incrementAndGet);
+            new KeepAlive((_, task) -> timers.add(task), pings::incrementAndGet, checks::incrementAndGet);
 
     @Test
     void aClientPingsOnlyWhileItWatchesAndSendsNothing() {

@@ -93,7 +93,7 @@ class ExecStreamsTest {
 
     private static ApiResponse run(byte[] fromServer) throws IOException {
         return new ExecStreams(new ByteArrayInputStream(fromServer), OutputStream.nullOutputStream(), "")
-                .run(Runnable::run, ping -> {});
+                .run(Runnable::run, _ -> {});
     }
 
     private byte[] session(String status) {

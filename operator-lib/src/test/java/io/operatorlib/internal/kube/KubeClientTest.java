@@ -211,14 +211,14 @@ class KubeClientTest {
     void anEmptyListOfAServerInGoIsEmpty() {
         api.reply(200, "{\"metadata\":{\"resourceVersion\":\"9\"},\"items\":null}");
 
-        assertThat(client.list(ListQuery.all(CONFIG_MAPS), item -> {})).isEqualTo("9");
+        assertThat(client.list(ListQuery.all(CONFIG_MAPS), _ -> {})).isEqualTo("9");
     }
 
     @Test
     void t44_aListThatBreaksOffIsNoReply() {
         api.reply(200, "{\"metadata\":{\"resourceVersion\":\"9\"},\"items\":[{\"metadata\":");
 
-        assertThatThrownBy(() -> client.list(ListQuery.all(CONFIG_MAPS), item -> {}))
+        assertThatThrownBy(() -> client.list(ListQuery.all(CONFIG_MAPS), _ -> {}))
                 .isInstanceOf(KubeApi.NoReplyException.class);
     }
 
@@ -227,7 +227,7 @@ class KubeClientTest {
         api.reply(200, "{\"metadata\":{\"resourceVersion\":\"9\",\"continue\":\"more\"},\"items\":[]}")
                 .reply(410, "{\"kind\":\"Status\",\"code\":410,\"reason\":\"Expired\"}");
 
-        assertThatThrownBy(() -> client.list(ListQuery.all(CONFIG_MAPS), item -> {}))
+        assertThatThrownBy(() -> client.list(ListQuery.all(CONFIG_MAPS), _ -> {}))
                 .isInstanceOfSatisfying(
                         ApiException.class, e -> assertThat(e.expired()).isTrue());
     }
@@ -253,7 +253,7 @@ class KubeClientTest {
                 throw new UnsupportedOperationException();
             }
         };
-        new KubeClient(one).list(ListQuery.all(CONFIG_MAPS), read -> count[0]++);
+        new KubeClient(one).list(ListQuery.all(CONFIG_MAPS), _ -> count[0]++);
 
         assertThat(count[0]).isEqualTo(5000);
     }

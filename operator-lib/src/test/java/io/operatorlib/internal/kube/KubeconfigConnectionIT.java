@@ -67,7 +67,7 @@ class KubeconfigConnectionIT {
 
     @Test
     void requestsAndWatchesActAsTheUserThatTheFileNames() throws Exception {
-        server = new SecureServer("127.0.0.1", request -> true);
+        server = new SecureServer("127.0.0.1", _ -> true);
         var api = client(trusted(), "token: t, as: jane, as-groups: [dev, ops]");
         status(api);
         api.watch(REQUEST).close();
@@ -82,7 +82,7 @@ class KubeconfigConnectionIT {
 
     @Test
     void theClientPrefersTheCipherThatIsFastWithoutTheOptimizingCompiler() throws Exception {
-        server = new SecureServer("127.0.0.1", request -> true);
+        server = new SecureServer("127.0.0.1", _ -> true);
         status(client(trusted(), "token: t"));
 
         assertThat(server.seen.take().cipherSuite()).isEqualTo("TLS_CHACHA20_POLY1305_SHA256");
@@ -138,7 +138,7 @@ class KubeconfigConnectionIT {
 
     @Test
     void anIdTokenThatIsValidIsSentWithTheClientCertificate() throws Exception {
-        server = new SecureServer("127.0.0.1", request -> true);
+        server = new SecureServer("127.0.0.1", _ -> true);
         write(server.client("me"));
         String token = url("{\"alg\":\"RS256\"}") + "." + url("{\"exp\":4102444800}") + "." + url("signature");
         var api = client(
@@ -159,7 +159,7 @@ class KubeconfigConnectionIT {
 
     @Test
     void aPluginThatFailsOrHangsIsNoReplyThatNamesIt() throws Exception {
-        server = new SecureServer("127.0.0.1", request -> true);
+        server = new SecureServer("127.0.0.1", _ -> true);
         String exec =
                 "exec: {apiVersion: client.authentication.k8s.io/v1, interactiveMode: Never, installHint: install it, "
                         + "command: ";
@@ -178,7 +178,7 @@ class KubeconfigConnectionIT {
 
     @Test
     void theNameInTheCertificateIsThatOfTheFileOrThatOfTheAddress() throws Exception {
-        server = new SecureServer("kubernetes", request -> true);
+        server = new SecureServer("kubernetes", _ -> true);
         assertThat(status(client(trusted() + ", tls-server-name: kubernetes", "")))
                 .isEqualTo(200);
         assertThat(status(client("insecure-skip-tls-verify: true", ""))).isEqualTo(200);
@@ -191,7 +191,7 @@ class KubeconfigConnectionIT {
 
     @Test
     void allRequestsGoThroughTheProxyOfTheFile() throws Exception {
-        server = new SecureServer("127.0.0.1", request -> true);
+        server = new SecureServer("127.0.0.1", _ -> true);
         var api = client(trusted() + ", proxy-url: 'http://127.0.0.1:" + server.proxyPort() + "'", "token: t");
 
         assertThat(status(api)).isEqualTo(200);
@@ -201,7 +201,7 @@ class KubeconfigConnectionIT {
 
     @Test
     void aMissingFileIsReportedAtTheStartByItsField() throws Exception {
-        server = new SecureServer("127.0.0.1", request -> true);
+        server = new SecureServer("127.0.0.1", _ -> true);
         assertThatThrownBy(() -> client("certificate-authority: none.crt", ""))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("clusters[c].cluster.certificate-authority: ")

@@ -123,7 +123,7 @@ final class SecureServer implements AutoCloseable {
         try {
             var shown = (X509Certificate) exchange.getSSLSession().getPeerCertificates()[0];
             return shown.getSubjectX500Principal().getName().replaceFirst("CN=", "");
-        } catch (SSLPeerUnverifiedException e) {
+        } catch (SSLPeerUnverifiedException _) {
             return "";
         }
     }
@@ -142,7 +142,7 @@ final class SecureServer implements AutoCloseable {
                 var target = new Socket(InetAddress.getLoopbackAddress(), port());
                 threads.execute(() -> copy(client, target));
                 threads.execute(() -> copy(target, client));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return; // closed
             }
         }
@@ -154,7 +154,7 @@ final class SecureServer implements AutoCloseable {
                 InputStream in = from.getInputStream();
                 OutputStream out = to.getOutputStream()) {
             in.transferTo(out);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return; // the other direction has ended
         }
     }

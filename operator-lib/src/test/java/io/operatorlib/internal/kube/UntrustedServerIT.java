@@ -57,7 +57,7 @@ class UntrustedServerIT {
                     try (Socket client = server.accept()) {
                         client.getOutputStream().write(reply.getBytes(UTF_8));
                         client.getInputStream().transferTo(OutputStream.nullOutputStream());
-                    } catch (IOException e) {
+                    } catch (IOException _) {
                         // the client has closed the connection
                     }
                 })

@@ -16,7 +16,7 @@ class LeaseClientTest {
         var api = new ScriptedApi().reply(200, stored);
         var client = new LeaseClient(api, LeaderElection.lease("web").namespace("ns"), LeaseScope.ALL);
 
-        var unused = client.write(new Lease(Json.parse(stored)), Duration.ofSeconds(6));
+        var _ = client.write(new Lease(Json.parse(stored)), Duration.ofSeconds(6));
 
         assertThat(api.requests).singleElement().satisfies(renewal -> {
             assertThat(renewal.query()).containsEntry("timeout", "24000ms");

@@ -325,7 +325,7 @@ class WorkQueueTest {
                             }
                             shared.done(key.get());
                         }
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 }));
@@ -354,7 +354,7 @@ class WorkQueueTest {
                     taken.countDown();
                     shared.done(key.get());
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         };
@@ -385,7 +385,7 @@ class WorkQueueTest {
                 held.remove(key.get());
                 queue.done(key.get());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -29,7 +29,7 @@ class AdmissionReviewsTest {
     private static final Kind<Spec, Void> SHOP = Kind.of("example.com", "v1", "Shop", Spec.class, Void.class);
     private static final AdmissionWebhook<Spec> EMPTY = AdmissionWebhook.of(SHOP);
     private static final AdmissionWebhook<Spec> DENYING =
-            EMPTY.validates(request -> Verdict.allow().deny("spec", "no"));
+            EMPTY.validates(_ -> Verdict.allow().deny("spec", "no"));
     private static final AdmissionWebhook<Spec> NAMING = EMPTY.defaults(request -> new Spec(
             request.spec().pause(),
             request.spec().ports().stream()
@@ -90,7 +90,7 @@ class AdmissionReviewsTest {
     @Test
     void aFunctionThatThrowsDeniesWithoutShowingItsMessage() {
         var response = ask(
-                EMPTY.validates(request -> {
+                EMPTY.validates(_ -> {
                     throw new IllegalArgumentException("s3cret");
                 }),
                 "");
@@ -100,7 +100,7 @@ class AdmissionReviewsTest {
 
     @Test
     void anUndecodableSpecIsDeniedAndAStoredOneCanBeRepaired() {
-        var allowing = EMPTY.validates(request -> Verdict.allow());
+        var allowing = EMPTY.validates(_ -> Verdict.allow());
         String broken = "{spec: {ports: [{number: many}]}}";
         assertThat(Json.text(ask(allowing, "object: " + broken), "status", "message"))
                 .contains("spec.ports[0].number");
@@ -138,7 +138,7 @@ class AdmissionReviewsTest {
 
     @Test
     void aDamagedReviewIsAnsweredOrRefusedAsBadInput() {
-        var reviews = new AdmissionReviews(List.of(NAMING.validates(request -> Verdict.allow())));
+        var reviews = new AdmissionReviews(List.of(NAMING.validates(_ -> Verdict.allow())));
         for (int seed = 0; seed < 2000; seed++) {
             var random = new SplittableRandom(seed);
             JsonObject review =

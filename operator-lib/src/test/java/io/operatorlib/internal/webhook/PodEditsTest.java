@@ -76,7 +76,7 @@ class PodEditsTest {
 
     @Test
     void anUnchangedPodGetsNoPatch() {
-        assertThat(edit(pod -> {})).isEqualTo(createPod());
+        assertThat(edit(_ -> {})).isEqualTo(createPod());
     }
 
     @Test
@@ -147,7 +147,7 @@ class PodEditsTest {
                 case 3 -> container.setImage(added);
                 case 4 -> container.getEnv().add(0, new V1EnvVar().name(added));
                 case 5 -> container.getEnv().forEach(variable -> variable.setValue(added));
-                case 6 -> container.getEnv().removeIf(variable -> random.nextBoolean());
+                case 6 -> container.getEnv().removeIf(_ -> random.nextBoolean());
                 case 7 -> pod.getVolumes().add(0, new V1Volume().name(added));
                 case 8 -> pod.getTolerations().add(1, new V1Toleration().key(added));
                 default -> {

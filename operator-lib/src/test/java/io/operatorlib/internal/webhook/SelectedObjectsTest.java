@@ -19,8 +19,8 @@ class SelectedObjectsTest {
     private static final Selection<V1Pod, V1Pod> PODS = Selection.of(V1Pod.class);
 
     private static AdmissionRules denying(Selection<V1Pod, V1Pod> selection) {
-        var webhook = AdmissionWebhook.of(selection)
-                .validates(request -> Verdict.allow().deny("spec", "no"));
+        var webhook =
+                AdmissionWebhook.of(selection).validates(_ -> Verdict.allow().deny("spec", "no"));
         return new AdmissionRules("agent", List.of(webhook), List.of("shop", "own"), Map.of()).runningIn("own");
     }
 

@@ -91,7 +91,7 @@ final class YamlSamples {
             case 6, 7 -> object(random, depth);
             case 8 -> {
                 var array = new JsonArray();
-                random.ints(random.nextInt(3)).forEach(any -> array.add(value(random, depth - 1)));
+                random.ints(random.nextInt(3)).forEach(_ -> array.add(value(random, depth - 1)));
                 yield array;
             }
             default -> new JsonPrimitive(text(random));

@@ -79,7 +79,7 @@ final class ParameterFile {
         String answer = programs.output("postgres --config-file=" + candidate + " -D " + file.getParent() + " -C port");
         return answer.lines()
                 .filter(line -> line.contains("LOG:  ") && answer.contains("FATAL:  "))
-                .reduce((before, last) -> last)
+                .reduce((_, last) -> last)
                 .map(line -> "PostgreSQL refuses the parameters: " + line.substring(line.indexOf("LOG:  ") + 6))
                 .orElse("");
     }

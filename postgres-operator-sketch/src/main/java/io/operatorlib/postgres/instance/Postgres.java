@@ -164,7 +164,7 @@ final class Postgres implements Server {
         try (var control = Files.newInputStream(data.resolve("global/pg_control"))) {
             var bytes = ByteBuffer.wrap(control.readNBytes(Long.BYTES)).order(ByteOrder.nativeOrder());
             return bytes.remaining() < Long.BYTES ? "" : String.valueOf(bytes.getLong());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }
@@ -178,7 +178,7 @@ final class Postgres implements Server {
                     .mapToInt(name -> Integer.parseInt(name.substring(0, 8), 16))
                     .max()
                     .orElse(0);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0;
         }
     }
@@ -187,7 +187,7 @@ final class Postgres implements Server {
     public long epoch() {
         try {
             return Files.exists(epochFile) ? Long.parseLong(Files.readString(epochFile)) : 0;
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | NumberFormatException _) {
             return 0;
         }
     }
@@ -394,12 +394,12 @@ final class Postgres implements Server {
 
     @Override
     public void admitReplicas() throws InterruptedException {
-        var unused = ask(Sql.replicator(settings.replicationPassword()));
+        var _ = ask(Sql.replicator(settings.replicationPassword()));
     }
 
     @Override
     public void keepFor(List<String> replicas) throws InterruptedException {
-        var unused = ask(Sql.slots(replicas));
+        var _ = ask(Sql.slots(replicas));
     }
 
     /** The result of a statement; empty if the server is not running or fails. A server that hangs is killed. */
@@ -417,10 +417,10 @@ final class Postgres implements Server {
             var answer = psql.ask(sql);
             roleWorks |= answer.isPresent();
             return answer;
-        } catch (Psql.Hung e) {
+        } catch (Psql.Hung _) {
             killHungServer();
             return Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

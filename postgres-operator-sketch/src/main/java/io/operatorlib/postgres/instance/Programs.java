@@ -50,7 +50,7 @@ record Programs(String prefix, Path passwords) {
                 }
             } catch (IOException e) {
                 LOG.debug("the log of PostgreSQL was closed problem={}", e.getMessage());
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

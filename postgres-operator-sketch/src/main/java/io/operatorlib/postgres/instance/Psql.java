@@ -79,7 +79,7 @@ public final class Psql implements AutoCloseable {
         } catch (Hung e) {
             close();
             throw e;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty(); // psql ends when it loses its connection
         }
         return Optional.empty();

@@ -33,7 +33,7 @@ final class AnnouncedLoss implements AutoCloseable {
                         .ifPresent(bytes -> losses.add(new Loss(System.nanoTime(), admin.primary(Demo.NAME), bytes)));
                 Thread.sleep(LOOK_MILLIS);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -44,7 +44,7 @@ final class AnnouncedLoss implements AutoCloseable {
             return losses.stream()
                     .filter(loss -> loss.primary().equals(primary) && when.test(loss.nanos()))
                     .mapToLong(Loss::bytes)
-                    .reduce((before, next) -> next);
+                    .reduce((_, next) -> next);
         }
     }
 
@@ -53,7 +53,7 @@ final class AnnouncedLoss implements AutoCloseable {
         stopped = true;
         try {
             thread.join(Duration.ofSeconds(10).toMillis());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -36,7 +36,7 @@ record Client(Path programs, Supplier<List<String>> addresses, String password) 
     static Optional<String> answer(Psql session, String sql) throws InterruptedException {
         try {
             return session.ask(sql);
-        } catch (Psql.Hung e) {
+        } catch (Psql.Hung _) {
             return Optional.empty();
         }
     }

@@ -182,7 +182,7 @@ final class Demo {
         String primary = admin.primary(NAME);
         teller.chapter("The primary restarts after ALTER SYSTEM SET max_connections = 200");
         try (var session = client().connect()) {
-            var unused = Client.answer(session, "alter system set max_connections = 200")
+            var _ = Client.answer(session, "alter system set max_connections = 200")
                     .orElseThrow();
         }
         postmaster(primary).destroyForcibly();

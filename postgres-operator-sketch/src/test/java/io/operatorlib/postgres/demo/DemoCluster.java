@@ -45,7 +45,7 @@ final class DemoCluster {
                 demo.install(Files.readString(machine.module().resolve("deploy/install.yaml")));
                 told.on(admin, demo, network);
             } finally {
-                boolean unused = Thread.interrupted(); // so that the cluster waits for the end of its processes
+                boolean _ = Thread.interrupted(); // so that the cluster waits for the end of its processes
             }
         }
         Folders.delete(folder); // where it failed, somebody will want to read it

@@ -37,7 +37,7 @@ class DemoE2E {
     @Test
     void aFailoverToReplicasWhoseReplayIsPausedEndsAndLosesNoWrite() throws Exception {
         var teller = new Teller(System.out, false);
-        DemoCluster.tell(Machine.needed(), OperatorByName.class, 1, teller, (admin, demo, network) -> {
+        DemoCluster.tell(Machine.needed(), OperatorByName.class, 1, teller, (_, demo, _) -> {
             demo.create();
             demo.pauseReplicas();
             try (var writer = demo.writer()) {

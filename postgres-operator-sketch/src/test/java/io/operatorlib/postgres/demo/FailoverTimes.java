@@ -25,7 +25,7 @@ public final class FailoverTimes {
         int times = CommandLines.parseOrExit(new Options(), args).times;
         var lost = new ArrayList<Duration>();
         var teller = new Teller(System.out, false);
-        DemoCluster.tell(Machine.needed(), PostgresOperator.class, 1, teller, (admin, demo, network) -> {
+        DemoCluster.tell(Machine.needed(), PostgresOperator.class, 1, teller, (_, demo, _) -> {
             demo.create();
             try (var writer = demo.writer()) {
                 while (lost.size() < times) {

@@ -38,7 +38,7 @@ record PodProcesses(String uid) {
         Path file = Path.of("/proc", String.valueOf(process.pid()), "environ");
         try {
             return List.of(Files.readString(file, StandardCharsets.ISO_8859_1).split("\0"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of(); // it has ended, or belongs to another user
         }
     }

@@ -71,7 +71,7 @@ public final class PostgresQuickstart {
         try (var termination = Termination.watch(SHUTDOWN_LIMIT)) {
             interruptOn(termination, Thread.currentThread());
             try {
-                DemoCluster.tell(machine, folder, PostgresOperator.class, 1, teller, (admin, demo, network) -> {
+                DemoCluster.tell(machine, folder, PostgresOperator.class, 1, teller, (admin, demo, _) -> {
                     if (keep) {
                         demo.createExample();
                         keep(admin);
@@ -95,7 +95,7 @@ public final class PostgresQuickstart {
                 termination.await();
                 interrupted.set(true);
                 demo.interrupt();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -50,7 +50,7 @@ record WriteHistory(List<Write> writes) {
 
     private SortedMap<Long, Collection<Tenure>> byTimeline() {
         var tenures = new TreeMap<Long, Map<String, Tenure>>();
-        writes.forEach(write -> tenures.computeIfAbsent(write.timeline(), any -> new TreeMap<>())
+        writes.forEach(write -> tenures.computeIfAbsent(write.timeline(), _ -> new TreeMap<>())
                 .merge(
                         write.instance(),
                         new Tenure(write.instance(), write.nanos(), write.sent()),

@@ -83,7 +83,7 @@ final class Writer implements AutoCloseable {
                 }
                 Thread.sleep(pace.restMillis());
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             session.ifPresent(Psql::close);
@@ -160,7 +160,7 @@ final class Writer implements AutoCloseable {
         stopped = true;
         try {
             thread.join(LONGEST_TRY_MILLIS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -159,7 +159,7 @@ final class ModelInstances {
     private void run(Running running, Identity me, SimPorts ports, ModelData data) throws InterruptedException {
         var its = me.namespace().equals("default") && me.cluster().equals(CLUSTER)
                 ? world
-                : otherWorlds.computeIfAbsent(me.namespace() + "/" + me.cluster(), any -> new PostgresModel(sim, true));
+                : otherWorlds.computeIfAbsent(me.namespace() + "/" + me.cluster(), _ -> new PostgresModel(sim, true));
         var server = new ModelServer(me.name(), its, ports, data, running::alive);
         running.server = server;
         its.add(server);

@@ -30,7 +30,7 @@ final class ModelTestbed implements ServerTestbed {
             var lives = new AtomicBoolean(true);
             alive.put(instance, lives);
             var made = new ModelServer(
-                    instance, world, sim.ports(), data.computeIfAbsent(instance, name -> new ModelData()), lives::get);
+                    instance, world, sim.ports(), data.computeIfAbsent(instance, _ -> new ModelData()), lives::get);
             world.add(made);
             return made;
         });

@@ -18,7 +18,7 @@ class OperatorUpgradeTest {
     void noInstanceRestartsAndNoPasswordChanges() {
         var role = TestCluster.shippedRole();
         var scenario = ChaosScenario.ofFixture("postgres", sim -> new TestCluster(sim, role), TestCluster::cluster)
-                .setup((sim, cluster, choice) -> cluster.createOnVolumes(2))
+                .setup((_, cluster, _) -> cluster.createOnVolumes(2))
                 .eventually("two instances serve", TestCluster::isWhole)
                 .quietFor(Duration.ofSeconds(10));
         String release = System.getProperty("operatorlib.release");
@@ -34,7 +34,7 @@ class OperatorUpgradeTest {
     void agentsThatDoNotSignAreNotHeardAndServeUndisturbed(String release) {
         var role = TestCluster.shippedRole();
         var scenario = ChaosScenario.ofFixture("postgres", sim -> new TestCluster(sim, role), TestCluster::cluster)
-                .setup((sim, cluster, choice) -> cluster.createOnVolumes(2))
+                .setup((_, cluster, _) -> cluster.createOnVolumes(2))
                 .eventually(
                         "clients write, and the cluster is whole or names the cause",
                         cluster -> cluster.world().writes() > 0

@@ -41,7 +41,7 @@ class PostgresChaosTest {
     void aClusterWhoseClaimsAreDeletedLosesNoWrite() {
         var scenario = ChaosScenario.ofFixture(
                         "postgres-deleted-claims", sim -> new TestCluster(sim, role), TestCluster::cluster)
-                .setup((sim, cluster, choice) -> {
+                .setup((sim, cluster, _) -> {
                     cluster.createOnVolumes(sim.seed() % 2 == 0 ? 1 : 3);
                     cluster.converges();
                     cluster.deleteAllClaims();
@@ -55,7 +55,7 @@ class PostgresChaosTest {
                 }))
                 .fault(destructive(
                         "an instance's processes die",
-                        (sim, cluster, choice) -> any(cluster, choice).ifPresent(ModelInstances.Running::kill)))
+                        (_, cluster, choice) -> any(cluster, choice).ifPresent(ModelInstances.Running::kill)))
                 .eventually(
                         "all instances serve on new claims",
                         cluster ->
@@ -80,7 +80,7 @@ class PostgresChaosTest {
      */
     private ChaosScenario<TestCluster> scenario() {
         return ChaosScenario.ofFixture("postgres", sim -> new TestCluster(sim, role), TestCluster::cluster)
-                .setup((sim, cluster, choice) -> cluster.create(3, sim.seed() % 2 == 0))
+                .setup((sim, cluster, _) -> cluster.create(3, sim.seed() % 2 == 0))
                 .edit("a smaller lag", cluster -> cluster.edit("{\"failover\":{\"maximumLagBytes\":8388608}}"))
                 .destructiveEdit("image 15.8", cluster -> cluster.changeImage("postgres:15.8"))
                 .destructiveEdit("image 15.9", cluster -> cluster.changeImage("postgres:15.9"))
@@ -93,11 +93,11 @@ class PostgresChaosTest {
                 .fault(edit("restart for 96MB", cluster -> cluster.setParameter(ModelServer.NEEDS_RESTART, "96MB")))
                 .fault(destructive(
                         "an instance's processes die",
-                        (sim, cluster, choice) -> any(cluster, choice).ifPresent(ModelInstances.Running::kill)))
+                        (_, cluster, choice) -> any(cluster, choice).ifPresent(ModelInstances.Running::kill)))
                 .fault(destructive("an instance and its data are lost", PostgresChaosTest::lose))
                 .fault(destructive(
                         "no data can be rewound",
-                        (sim, cluster, choice) -> cluster.world().forbidRewinding()))
+                        (_, cluster, _) -> cluster.world().forbidRewinding()))
                 .fault(Fault.lasting("an instance stands still", Kind.PODS, PostgresChaosTest::still)
                         .destructive())
                 .fault(Fault.lasting("an instance is cut off", Kind.NETWORK, PostgresChaosTest::cutOff)
@@ -108,7 +108,7 @@ class PostgresChaosTest {
     }
 
     private static Fault<TestCluster> edit(String what, Consumer<TestCluster> edit) {
-        return Fault.<TestCluster>once(what, Kind.CONFIGURATION, (sim, cluster, choice) -> edit.accept(cluster))
+        return Fault.<TestCluster>once(what, Kind.CONFIGURATION, (_, cluster, _) -> edit.accept(cluster))
                 .destructive();
     }
 

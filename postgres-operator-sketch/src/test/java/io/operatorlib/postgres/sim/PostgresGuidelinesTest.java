@@ -29,7 +29,7 @@ class PostgresGuidelinesTest extends OperatorContract<TestCluster> {
         return ChaosScenario.ofFixture(
                         "postgres-guidelines", sim -> TestCluster.elected(sim, role), TestCluster::cluster)
                 .leaderElection(TestCluster.LEASE)
-                .setup((sim, cluster, choice) -> cluster.create(2))
+                .setup((_, cluster, _) -> cluster.create(2))
                 .destructiveEdit(UPGRADE, cluster -> cluster.changeImage("postgres:15.9"))
                 // it has the position in the log at which the last primary ended
                 .ignoreField("configmaps", "data.notice")

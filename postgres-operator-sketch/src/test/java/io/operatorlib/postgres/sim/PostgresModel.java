@@ -202,7 +202,7 @@ final class PostgresModel {
                     write();
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

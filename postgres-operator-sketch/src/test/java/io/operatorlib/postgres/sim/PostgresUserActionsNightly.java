@@ -18,7 +18,7 @@ class PostgresUserActionsNightly {
     private static ChaosScenario<TestCluster> twoInstances() {
         var role = TestCluster.shippedRole();
         return ChaosScenario.ofFixture("postgres", sim -> new TestCluster(sim, role), TestCluster::cluster)
-                .setup((sim, cluster, choice) -> cluster.createOnVolumes(2))
+                .setup((_, cluster, _) -> cluster.createOnVolumes(2))
                 .ignoreField("configmaps", "data.notice")
                 .quietFor(Duration.ofSeconds(5))
                 .convergesWithin(Duration.ofMinutes(1))

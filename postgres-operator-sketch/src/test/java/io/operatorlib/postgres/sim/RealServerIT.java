@@ -141,7 +141,7 @@ class RealServerIT extends ServerContract {
         assertThat(testbed.report("db-2").problem())
                 .startsWith("its replay is paused")
                 .contains("pg_wal_replay_resume()");
-        var unused = testbed.ask("db-2", "select pg_wal_replay_resume()"); // may end before it answers
+        var _ = testbed.ask("db-2", "select pg_wal_replay_resume()"); // may end before it answers
         testbed.await("the replica has ended", () -> !second.running());
         follows("db-2", "db-1");
 

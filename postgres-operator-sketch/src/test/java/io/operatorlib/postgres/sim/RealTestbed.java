@@ -112,7 +112,7 @@ final class RealTestbed implements ServerTestbed {
                 Map.of("PGPASSWORD", PASSWORD),
                 scheduler)) {
             return client.ask(sql);
-        } catch (Psql.Hung e) {
+        } catch (Psql.Hung _) {
             return Optional.empty();
         }
     }
@@ -128,7 +128,7 @@ final class RealTestbed implements ServerTestbed {
             for (Server server : servers.values()) {
                 server.stop(false);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

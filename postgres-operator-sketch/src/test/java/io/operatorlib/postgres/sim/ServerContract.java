@@ -206,7 +206,7 @@ abstract class ServerContract {
         Server again = testbed().server("db-2");
         again.configure(told(1, "", List.of(), Map.of("recovery_min_apply_delay", "1h")), "");
         again.start();
-        awaits(again, look -> true);
+        awaits(again, _ -> true);
         assertThat(data(again).received()).as("while the replay is held back").isZero();
 
         again.configure(told(1, "", List.of(), Map.of("recovery_min_apply_delay", "0")), "");

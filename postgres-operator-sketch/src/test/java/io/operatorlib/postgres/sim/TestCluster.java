@@ -97,7 +97,7 @@ final class TestCluster {
     static TestCluster converting(Sim sim, InstallManifestRbac role) {
         return new TestCluster(sim, role, (cluster, instances) -> {
             var reviews = ConversionReviews.of(List.of(PostgresCluster.CONVERSION));
-            cluster.server().webhooks((config, review) -> reviews.answer(review));
+            cluster.server().webhooks((_, review) -> reviews.answer(review));
             cluster.operator(
                     ports -> Operators.withBothVersions(instances.asking(ports)).start(ports.environment()));
         });

@@ -222,8 +222,8 @@ public class GadgetOperator {
                 .watch(queue -> ControllerBuilder.controllerWatchBuilder(V1ConfigMap.class, queue)
                         .withWorkQueueKeyFunc(GadgetOperator::ownerOf)
                         .withOnAddFilter(GadgetOperator::hasOwner)
-                        .withOnUpdateFilter((before, after) -> hasOwner(after))
-                        .withOnDeleteFilter((configMap, stale) -> hasOwner(configMap))
+                        .withOnUpdateFilter((_, after) -> hasOwner(after))
+                        .withOnDeleteFilter((configMap, _) -> hasOwner(configMap))
                         .build())
                 .withReconciler(new GadgetReconciler(
                         new Lister<>(gadgets.getIndexer()),

@@ -67,7 +67,7 @@ public final class CrashPointCost {
     private static SimCluster startCluster(Sim sim) {
         var cluster = SimCluster.running(
                 sim,
-                ports -> Operator.named("shop")
+                _ -> Operator.named("shop")
                         .crd(Crd.hub(SHOP))
                         .controller(Controller.of(SHOP)
                                 .owns(V1Secret.class)

@@ -92,7 +92,7 @@ public final class Growth {
     }
 
     private static Controller<PageSpec, PageStatus> childless() {
-        return Controller.of(Ours.PAGE).reconcile(seen -> Plan.of(new PageStatus("v1")));
+        return Controller.of(Ours.PAGE).reconcile(_ -> Plan.of(new PageStatus("v1")));
     }
 
     private static Operator operator(Controller<?, ?> controller) {
@@ -111,7 +111,7 @@ public final class Growth {
         stage.pages("default", size);
         stage.begin();
         var process = stage.start(operator(
-                childless().reconcile(seen -> Plan.of(new PageStatus("v1")).requeueAfter(Duration.ofSeconds(8)))));
+                childless().reconcile(_ -> Plan.of(new PageStatus("v1")).requeueAfter(Duration.ofSeconds(8)))));
         stage.sim.eventually(Duration.ofMinutes(1), "it has begun", () -> stage.requests() > 2);
         var frozen = new ApiFault.FreezeWatches();
         process.begin(frozen);
@@ -166,14 +166,14 @@ public final class Growth {
     }
 
     private static void polls(Stage stage, int size) {
-        converge(stage, size, childless().polls(Boolean.class, Duration.ofSeconds(2), seen -> true));
+        converge(stage, size, childless().polls(Boolean.class, Duration.ofSeconds(2), _ -> true));
     }
 
     private static void events(Stage stage, int size) {
         converge(
                 stage,
                 size,
-                childless().reconcile(seen -> Plan.of(new PageStatus("v1")).event("Seen", "it was seen")));
+                childless().reconcile(_ -> Plan.of(new PageStatus("v1")).event("Seen", "it was seen")));
     }
 
     private static void relists(Stage stage, int size) {
@@ -194,7 +194,7 @@ public final class Growth {
 
     private static Controller<PageSpec, PageStatus> measured() {
         return childless()
-                .gauges(page -> IntStream.range(0, GAUGES)
+                .gauges(_ -> IntStream.range(0, GAUGES)
                         .mapToObj(i -> Measure.of("page.part", i).tag("part", "p" + i))
                         .toList());
     }
@@ -211,7 +211,7 @@ public final class Growth {
         converge(stage, size, measured());
         stage.begin();
         for (int i = 0; i < SCRAPES; i++) {
-            String unused = stage.meters.scrape();
+            String _ = stage.meters.scrape();
         }
     }
 
@@ -225,7 +225,7 @@ public final class Growth {
     }
 
     private static Controller<PageSpec, PageStatus> counting(AtomicInteger reconciles) {
-        return pages().gauges(page -> {
+        return pages().gauges(_ -> {
             reconciles.incrementAndGet();
             return List.of();
         });

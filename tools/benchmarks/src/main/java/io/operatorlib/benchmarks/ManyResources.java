@@ -56,7 +56,7 @@ public final class ManyResources {
                             .reconcile(seen -> {
                                 long number = reconciles.incrementAndGet();
                                 if (number == 1 || number == RESOURCES) {
-                                    boolean unused = folder.resolve(number == 1 ? "first" : "all")
+                                    boolean _ = folder.resolve(number == 1 ? "first" : "all")
                                             .toFile()
                                             .mkdir();
                                 }
@@ -143,7 +143,7 @@ public final class ManyResources {
                     .openStream()
                     .close();
             return true;
-        } catch (IOException notYet) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -145,7 +145,7 @@ record Field(String path, JsonObject schema, boolean required, boolean fixed) {
 
     private Optional<String> number(String name) {
         return Optional.ofNullable(schema.get(name))
-                .filter(any -> !TypeLimits.ofInt(schema, name))
+                .filter(_ -> !TypeLimits.ofInt(schema, name))
                 .map(value -> String.format(Locale.ROOT, "%,d", value.getAsLong()));
     }
 

@@ -90,7 +90,7 @@ final class Terminal implements AutoCloseable {
             if (!bash.waitFor(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {
                 signal("KILL");
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             signal("KILL");
             Thread.currentThread().interrupt();
         }

@@ -16,7 +16,7 @@ public final class BothExamples {
 
     public static void main(String[] args) throws IOException {
         for (Operator operator : List.of(PortalForUpgrade.operator(args[1]), WikiForUpgrade.operator())) {
-            var unused = operator.withoutHttpServer()
+            var _ = operator.withoutHttpServer()
                     .serve(OperatorEnvironment.of(KubeApis.fromKubeconfig(Path.of(args[0]))));
         }
         System.in.transferTo(OutputStream.nullOutputStream());

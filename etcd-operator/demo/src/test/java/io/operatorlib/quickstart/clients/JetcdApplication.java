@@ -57,7 +57,7 @@ final class JetcdApplication implements AutoCloseable {
                 }
                 write();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -83,7 +83,7 @@ final class JetcdApplication implements AutoCloseable {
                         .grant(10)
                         .get(3, TimeUnit.SECONDS)
                         .getID();
-                client.getLeaseClient().keepAlive(lease, Observers.observer(renewal -> {}));
+                client.getLeaseClient().keepAlive(lease, Observers.observer(_ -> {}));
             }
             client.getKVClient()
                     .put(

@@ -34,7 +34,7 @@ final class ServiceAddress implements AutoCloseable {
                 int number = count;
                 threads.execute(() -> forward(client, number));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // closed
         }
     }
@@ -49,7 +49,7 @@ final class ServiceAddress implements AutoCloseable {
                 threads.execute(() -> copy(member, client));
                 copy(client, member);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the client connects again
         }
     }
@@ -58,7 +58,7 @@ final class ServiceAddress implements AutoCloseable {
         try (from;
                 to) {
             from.getInputStream().transferTo(to.getOutputStream());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // one side has gone
         }
     }

@@ -208,7 +208,7 @@ final class ChaosCluster implements AutoCloseable {
     private static String environment(ProcessHandle process) {
         try {
             return Files.readString(Path.of("/proc", String.valueOf(process.pid()), "environ"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return ""; // it has ended
         }
     }

@@ -173,7 +173,7 @@ final class Clients implements AutoCloseable {
             T answer = asked.get(TRY.toMillis(), TimeUnit.MILLISECONDS);
             clusterIds.add(answer.getHeader().getClusterId());
             return answer;
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             return null;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
@@ -182,7 +182,7 @@ final class Clients implements AutoCloseable {
 
     private Client member(String url) {
         return members.computeIfAbsent(
-                url, any -> Client.builder().endpoints(url).waitForReady(false).build());
+                url, _ -> Client.builder().endpoints(url).waitForReady(false).build());
     }
 
     /** The number of acknowledged writes to keys that are written only once. */

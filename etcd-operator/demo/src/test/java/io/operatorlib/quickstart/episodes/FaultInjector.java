@@ -156,7 +156,7 @@ final class FaultInjector {
             for (long written = 0; written < ChaosCluster.DISK_BYTES; written += piece.length) {
                 out.write(piece);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // expected: the disk is full
         }
     }

@@ -53,7 +53,7 @@ final class OperatorProcess implements AutoCloseable {
                 started.waitFor();
                 Thread.sleep(PAUSE.toMillis());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

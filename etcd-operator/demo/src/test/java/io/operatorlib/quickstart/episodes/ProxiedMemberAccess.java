@@ -37,7 +37,7 @@ final class ProxiedMemberAccess implements MemberAccess, AutoCloseable {
         return DIRECT.clientUrl(pod)
                 .map(direct -> urls.computeIfAbsent(
                         meta.get("uid").getAsString(),
-                        any -> open(meta.get("name").getAsString(), URI.create(direct))));
+                        _ -> open(meta.get("name").getAsString(), URI.create(direct))));
     }
 
     private String open(String pod, URI direct) {

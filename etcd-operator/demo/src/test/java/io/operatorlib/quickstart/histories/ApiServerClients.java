@@ -64,7 +64,7 @@ final class ApiServerClients implements AutoCloseable {
     private boolean answers(String path) {
         try (var reply = api.send(ApiRequest.of(ApiRequest.Method.GET, path))) {
             return reply.ok();
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             return false;
         }
     }
@@ -125,7 +125,7 @@ final class ApiServerClients implements AutoCloseable {
                         client.mergePatch(MAPS, earlier, Json.parse("{\"data\":{\"n\":\"" + number + "\"}}"), "test");
                     }
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException _) {
                 // etcd is away, or the earlier object is gone: the comparison with etcd needs no result
             }
         }
@@ -173,7 +173,7 @@ final class ApiServerClients implements AutoCloseable {
                         }
                     }
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
                 version = e instanceof ApiException refused && refused.code() == GONE ? "" : version;

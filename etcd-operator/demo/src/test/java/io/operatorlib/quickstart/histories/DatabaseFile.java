@@ -30,7 +30,7 @@ record DatabaseFile(Path path) {
     private static boolean isDatabase(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).endsWith("member/snap/db");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // a connection that has been closed since
         }
     }

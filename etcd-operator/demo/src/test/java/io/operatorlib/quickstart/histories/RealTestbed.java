@@ -194,7 +194,7 @@ public final class RealTestbed implements Testbed, AutoCloseable {
             try {
                 var reply = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
                 return reply.statusCode() == 200 ? Optional.of(Json.parse(reply.body())) : Optional.empty();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return Optional.empty();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -104,7 +104,7 @@ final class Site {
     JsonObject ready(String kind, String name) {
         var resource = get(kind, name);
         return Conditions.find(resource, "Ready")
-                .filter(any -> Json.number(0, resource, "status", "observedGeneration")
+                .filter(_ -> Json.number(0, resource, "status", "observedGeneration")
                         == Json.number(-1, resource, "metadata", "generation"))
                 .orElseGet(JsonObject::new);
     }
@@ -133,7 +133,7 @@ final class Site {
                     security,
                     etcd -> etcd.getKVClient().get(bytes("any")).get(10, TimeUnit.SECONDS));
             return true;
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return false;
         }
     }
@@ -189,7 +189,7 @@ final class Site {
     }
 
     void declareRestore(String name, String spec) {
-        String id = replacedIds.computeIfAbsent(name, any -> admin.clusterId("db"));
+        String id = replacedIds.computeIfAbsent(name, _ -> admin.clusterId("db"));
         apply("EtcdRestore", name, "cluster: db, clusterId: '" + id + "', " + spec);
     }
 

@@ -100,7 +100,7 @@ record OperatorsImage(Path archive, EtcdAdmin admin, Teller teller) {
     private static boolean answers(HttpClient client, HttpRequest request) throws InterruptedException {
         try {
             return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -139,7 +139,7 @@ record OperatorsImage(Path archive, EtcdAdmin admin, Teller teller) {
                     .map(variable -> variable.substring(start.length()))
                     .findFirst()
                     .orElse("");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -31,8 +31,7 @@ record BulkData(Clients clients, int megabytes) {
                     var puts = IntStream.range(batch * KEYS_PER_WRITE, (batch + 1) * KEYS_PER_WRITE)
                             .mapToObj(number -> Op.put(key(number), value(number), PutOption.DEFAULT))
                             .toArray(Op[]::new);
-                    var unused =
-                            Clients.retry(() -> member.txn().Then(puts).commit().get(1, TimeUnit.MINUTES));
+                    var _ = Clients.retry(() -> member.txn().Then(puts).commit().get(1, TimeUnit.MINUTES));
                 }))
                 .get();
         pool.shutdown();

@@ -65,7 +65,7 @@ final class Containers {
                 addFailure("a sample is missing: " + e);
             }
         };
-        var unused = sampler.scheduleWithFixedDelay(guarded, 0, seconds, TimeUnit.SECONDS);
+        var _ = sampler.scheduleWithFixedDelay(guarded, 0, seconds, TimeUnit.SECONDS);
     }
 
     private synchronized void addFailure(String failure) {
@@ -97,7 +97,7 @@ final class Containers {
                 var usage = new Usage(readNumber(status, "RssAnon:") / 1024, readNumber(status, "Threads:"));
                 nameProgram(words).ifPresent(program -> peaks.merge(program, usage, Usage::max));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the process has ended
         }
     }

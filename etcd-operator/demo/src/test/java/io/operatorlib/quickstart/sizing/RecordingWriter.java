@@ -66,7 +66,7 @@ final class RecordingWriter {
                     long clusterId = put.send(known.get(turn % known.size()), "write-" + number);
                     add(new Write("write-" + number, sent, Instant.now(), clusterId));
                 }
-            } catch (Exception e) { // not acknowledged, so the key may exist or not
+            } catch (Exception _) { // not acknowledged, so the key may exist or not
                 known = List.of();
                 turn++;
             }

@@ -60,7 +60,7 @@ final class Site {
 
     /** Runs a benchmark in an empty folder, and ends the JVM with its threads. The script stops the nodes, also after Ctrl-C. */
     static void run(Path folder, Benchmark benchmark) throws Exception {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+        Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> {
             System.err.println(Throwables.getStackTraceAsString(failure));
             System.exit(1);
         });

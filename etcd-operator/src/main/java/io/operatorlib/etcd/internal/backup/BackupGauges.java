@@ -76,7 +76,7 @@ public final class BackupGauges {
         }
         var newest = continuous.periods().stream()
                 .filter(period -> period.from() != null)
-                .reduce((older, newer) -> newer);
+                .reduce((_, newer) -> newer);
         newest.map(BackupStatus.Period::from).ifPresent(time -> measures.add(Measure.of(FROM, seconds(time))));
         newest.map(BackupStatus.Period::until).ifPresent(time -> measures.add(Measure.of(UNTIL, seconds(time))));
     }
@@ -95,7 +95,7 @@ public final class BackupGauges {
             var times = CronSchedule.parse(status.cron());
             var zone = ZoneId.of(Objects.requireNonNullElse(schedule.timeZone(), "UTC"));
             return times.next(verified.atZone(zone)).flatMap(times::next).map(ZonedDateTime::toInstant);
-        } catch (IllegalArgumentException | DateTimeException e) {
+        } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty(); // only Kubernetes can read the schedule
         }
     }

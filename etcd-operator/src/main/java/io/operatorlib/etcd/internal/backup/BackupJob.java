@@ -60,7 +60,7 @@ record BackupJob(
                 meta.getDeletionTimestamp() != null,
                 ended || condition(status, "Complete").isPresent(),
                 condition(status, "Failed")
-                        .filter(any -> !ended)
+                        .filter(_ -> !ended)
                         .map(BackupJob::text)
                         .orElse(null),
                 job.getSpec() == null

@@ -68,9 +68,9 @@ record BackupPod(
                 end.isPresent() || state.map(V1ContainerState::getRunning).isPresent(),
                 end.isPresent(),
                 end.map(ended -> ended.getMessage()).orElse(""),
-                end.isPresent() ? "" : containers.problem(ended -> "").orElse(""),
+                end.isPresent() ? "" : containers.problem(_ -> "").orElse(""),
                 Objects.requireNonNullElse(meta.getUid(), ""),
-                end.filter(any -> containers.sidecars().findAny().isPresent())
+                end.filter(_ -> containers.sidecars().findAny().isPresent())
                         .flatMap(ended -> findOutlived(pod, meta, ended))
                         .orElse(null));
     }
@@ -82,7 +82,7 @@ record BackupPod(
         return Optional.of(new Outlived(
                         finished == null ? Instant.EPOCH : finished.toInstant(),
                         "Failed".equals(phase) || meta.getDeletionTimestamp() != null || Objects.equals(deadline, 1L)))
-                .filter(any -> !"Succeeded".equals(phase));
+                .filter(_ -> !"Succeeded".equals(phase));
     }
 
     /** A pod with the metadata that the steps of a plan need. */

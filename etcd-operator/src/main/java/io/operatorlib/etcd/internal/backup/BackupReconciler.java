@@ -133,7 +133,7 @@ public final class BackupReconciler {
         String zone = Objects.requireNonNullElse(schedule.timeZone(), "Etc/UTC");
         var suspended = Boolean.TRUE.equals(schedule.suspend())
                 ? Optional.of("spec.schedule.suspend is true")
-                : Optional.of("the cluster " + source.name() + " is hibernated").filter(any -> source.hibernated());
+                : Optional.of("the cluster " + source.name() + " is hibernated").filter(_ -> source.hibernated());
         var first = new FirstSnapshot(
                 seen, source, jobs.stream().filter(job -> !job.trial()).toList());
         var plan =

@@ -66,7 +66,7 @@ public final class BackupReport {
     Plan<BackupStatus> plan(Optional<String> suspended) {
         var status = status();
         var due = seen.owned(V1CronJob.class).stream()
-                .filter(any -> cron.isPresent() && suspended.isEmpty())
+                .filter(_ -> cron.isPresent() && suspended.isEmpty())
                 .findFirst()
                 .flatMap(cronJob -> DueJob.of(cronJob, jobs));
         var ready = refusal()
@@ -257,7 +257,7 @@ public final class BackupReport {
 
     /** Why the objects of this backup cannot be written. */
     private Optional<Condition> refusal() {
-        return RefusedObject.ready(seen, "EtcdBackup").filter(any -> !RefusedObject.isOfUploader(seen));
+        return RefusedObject.ready(seen, "EtcdBackup").filter(_ -> !RefusedObject.isOfUploader(seen));
     }
 
     /** Reports a schedule that seems to work and gets no Job. */
@@ -347,7 +347,7 @@ public final class BackupReport {
         return ofPod.map(text -> notRunning("the pod of the Job " + job.name() + ": " + text))
                 .or(() -> waitsSince(job)
                         .filter(since -> !seen.now().isBefore(since.plus(START)))
-                        .map(since -> notRunning(notStarted(job))))
+                        .map(_ -> notRunning(notStarted(job))))
                 .or(() -> failure(job)
                         .map(result -> Condition.ready(
                                 false, result.reason(), result.message() + " (the Job tries it again)")));
@@ -396,7 +396,7 @@ public final class BackupReport {
         return results(job).stream()
                 .filter(ProgramResult.Failed.class::isInstance)
                 .map(ProgramResult.Failed.class::cast)
-                .reduce((first, second) -> second);
+                .reduce((_, second) -> second);
     }
 
     private String success(BackupJob job, BackupStatus status) {

@@ -54,7 +54,7 @@ record DueJob(String cronJob, Optional<Instant> at) {
             var annotations = BackupNames.map(
                     Objects.requireNonNull(cronJob.getMetadata()).getAnnotations());
             return Optional.ofNullable(annotations.get(SINCE)).map(Instant::parse);
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.empty(); // the next apply corrects it
         }
     }
@@ -85,7 +85,7 @@ record DueJob(String cronJob, Optional<Instant> at) {
                     CronSchedule.parse(spec.getSchedule())
                             .next(last.atZone(zone))
                             .map(ZonedDateTime::toInstant)));
-        } catch (IllegalArgumentException | DateTimeException e) {
+        } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }
     }

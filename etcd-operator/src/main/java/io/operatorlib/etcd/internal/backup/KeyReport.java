@@ -33,7 +33,7 @@ public final class KeyReport {
         var plan = Plan.<BackupStatus>withoutStatus();
         return nameSecret(seen).stream()
                 .findFirst()
-                .filter(any -> seen.lookedUp(V1Secret.class).isEmpty())
+                .filter(_ -> seen.lookedUp(V1Secret.class).isEmpty())
                 .map(name -> "there is no Secret " + name
                         + " in this namespace: create it, or correct spec.encryption.secret")
                 .map(message -> plan.condition(Condition.of(CONDITION, false, MISSING, message))

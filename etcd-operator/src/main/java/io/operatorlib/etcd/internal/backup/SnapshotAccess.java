@@ -130,7 +130,7 @@ public record SnapshotAccess(
         }
         return encryption
                 .filter(name -> key && name.equals("AES256"))
-                .map(name -> field + "kmsKeyId does not apply to AES256: remove it, or set " + field
+                .map(_ -> field + "kmsKeyId does not apply to AES256: remove it, or set " + field
                         + "serverSideEncryption to aws:kms");
     }
 
@@ -202,7 +202,7 @@ public record SnapshotAccess(
         add(options, "--s3-kms-key-id", store.kmsKeyId());
         add(options, "--proxy", store.proxy());
         add(options, "--no-proxy", store.noProxy());
-        caVolume().ifPresent(any -> add(options, "--store-ca", CA_MOUNT + "/" + CA_FILE));
+        caVolume().ifPresent(_ -> add(options, "--store-ca", CA_MOUNT + "/" + CA_FILE));
         if (Boolean.TRUE.equals(store.forcePathStyle())) {
             options.add("--s3-path-style");
         }
@@ -236,7 +236,7 @@ public record SnapshotAccess(
                                 .addItemsItem(item)
                                 .optional(true)))
                 .or(() -> given(ca.secret())
-                        .or(() -> given(ca.key()).flatMap(key -> given(secret())))
+                        .or(() -> given(ca.key()).flatMap(_ -> given(secret())))
                         .map(name -> new V1Volume()
                                 .secret(new V1SecretVolumeSource()
                                         .secretName(name)

@@ -58,7 +58,7 @@ public final class ContinuousBackup {
 
     private static Optional<String> findClaim(BackupSpec spec) {
         return Optional.ofNullable(spec.volume())
-                .filter(any -> spec.isContinuous())
+                .filter(_ -> spec.isContinuous())
                 .map(SnapshotVolume::claimName)
                 .filter(name -> !name.isEmpty());
     }
@@ -87,7 +87,7 @@ public final class ContinuousBackup {
         if (image.isEmpty()) {
             return report.reportFailure("OperatorImageUnknown", OperatorImage.UNKNOWN);
         }
-        var unshared = findClaim(seen.spec()).filter(any -> !isClaimShared());
+        var unshared = findClaim(seen.spec()).filter(_ -> !isClaimShared());
         if (unshared.isPresent()) {
             return remove().requeueAfter(AGAIN)
                     .and(

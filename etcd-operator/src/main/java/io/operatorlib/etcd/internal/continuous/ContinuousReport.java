@@ -54,7 +54,7 @@ record ContinuousReport(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStat
                     .map(this::reportAnswer)
                     .orElseGet(() -> reportSilence(pod.get()));
         }
-        var refusal = RefusedObject.ready(seen, "EtcdBackup").filter(any -> RefusedObject.isOfUploader(seen));
+        var refusal = RefusedObject.ready(seen, "EtcdBackup").filter(_ -> RefusedObject.isOfUploader(seen));
         if (refusal.isPresent()) {
             return reportFailure(refusal.get().reason(), refusal.get().message());
         }

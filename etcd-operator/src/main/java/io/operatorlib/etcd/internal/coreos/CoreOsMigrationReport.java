@@ -35,7 +35,7 @@ public final class CoreOsMigrationReport {
         Map<String, List<CoreOsPod>> pods = new TreeMap<>();
         objects.stream()
                 .flatMap(object -> CoreOsPod.of(object).stream())
-                .forEach(pod -> pods.computeIfAbsent(pod.namespace() + "/" + pod.cluster(), key -> new ArrayList<>())
+                .forEach(pod -> pods.computeIfAbsent(pod.namespace() + "/" + pod.cluster(), _ -> new ArrayList<>())
                         .add(pod));
         Map<String, Map<String, Object>> clusters = new TreeMap<>();
         objects.stream().filter(ManifestImport::isCluster).forEach(object -> clusters.put(key(object), object));

@@ -66,7 +66,7 @@ public record CoreOsOperator(String namespace, @Nullable String lock) {
             return Optional.ofNullable(new Gson().fromJson(lock, Holder.class))
                     .filter(known -> known.holderIdentity() != null
                             && !known.holderIdentity().isEmpty());
-        } catch (JsonParseException e) {
+        } catch (JsonParseException _) {
             return Optional.empty();
         }
     }
@@ -81,7 +81,7 @@ public record CoreOsOperator(String namespace, @Nullable String lock) {
     private static Optional<Instant> time(String text) {
         try {
             return Optional.of(Instant.parse(text));
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.empty();
         }
     }

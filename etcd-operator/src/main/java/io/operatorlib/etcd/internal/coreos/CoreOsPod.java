@@ -33,7 +33,7 @@ record CoreOsPod(
                 && JsonTree.at(object, "metadata", "labels", Labels.MEMBER) != null
                 && JsonTree.at(object, "metadata", "labels", Labels.CLUSTER_UID) == null;
         return JsonTree.text(object, "metadata", "labels", Labels.CLUSTER)
-                .filter(cluster -> member)
+                .filter(_ -> member)
                 .map(cluster -> new CoreOsPod(
                         JsonTree.text(object, "metadata", "namespace").orElse("default"),
                         JsonTree.text(object, "metadata", "name").orElse(""),

@@ -40,7 +40,7 @@ final class CorruptionRules {
         return differing.stream()
                 .filter(member -> corrupt.areReplaced(view.spec())
                         || (corrupt.majority() && view.requested().replaced().equals(Optional.of(member.name()))))
-                .filter(any -> view.members().stream()
+                .filter(_ -> view.members().stream()
                         .noneMatch(member -> member.state().foreign()))
                 .min(Comparator.comparing(Member::leader))
                 .map(leaving -> remove(view, leaving))
@@ -72,6 +72,6 @@ final class CorruptionRules {
                     serving.size() + " of " + voters + " voters answer: too few to remove " + leaving.name()
                             + ", whose data differs"));
         }
-        return Contribution.of(steps.remove(leaving).withSuccessor(heir.filter(any -> leaving.leader())));
+        return Contribution.of(steps.remove(leaving).withSuccessor(heir.filter(_ -> leaving.leader())));
     }
 }

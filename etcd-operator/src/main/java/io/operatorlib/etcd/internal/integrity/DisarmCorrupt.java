@@ -40,7 +40,7 @@ public record DisarmCorrupt(long clusterId, List<String> voters) implements Exte
                                 .anyMatch(voter ->
                                         voter.serving() && voter.peerUrl().equals(endpoint.peerUrl())))
                         .findFirst()
-                        .filter(any -> fresh.names().equals(act.voters()))
+                        .filter(_ -> fresh.names().equals(act.voters()))
                         .orElseThrow(() -> new ActionRejectedException(
                                 "MembershipChanged", "the member list has changed since " + act + " was planned"));
                 client.integrity(ask).disarm(context.timeout(Etcd.CHANGE_DEADLINE));

@@ -33,7 +33,7 @@ public final class DatabaseReport {
 
     public DatabaseReport(ClusterView view) {
         this.view = view;
-        this.database = view.findRecord().flatMap(any -> view.findMembership()).map(this::database);
+        this.database = view.findRecord().flatMap(_ -> view.findMembership()).map(this::database);
     }
 
     /** Tells whether the status shows a database that is nearly full, so that an alarm is likely. */

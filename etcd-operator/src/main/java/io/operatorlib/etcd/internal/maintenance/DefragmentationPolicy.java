@@ -55,7 +55,7 @@ record DefragmentationPolicy(MaintenanceSpec.Defragmentation settings) {
         }
         var window = settings.window();
         try {
-            var unused = window == null ? Instant.EPOCH : firstIn(window, Instant.EPOCH);
+            var _ = window == null ? Instant.EPOCH : firstIn(window, Instant.EPOCH);
             return Optional.empty();
         } catch (DateTimeException e) {
             return Optional.of(PATH + "window is invalid (" + e.getMessage()

@@ -44,8 +44,8 @@ public final class MaintenanceSteps {
                         .flatMap(request -> request.problem(spec).stream())
                         .findFirst())
                 .or(() -> Optional.ofNullable(requests.moveLeaderTo())
-                        .filter(any -> requests.moveLeaderAt() == null)
-                        .map(any -> Request.PATH
+                        .filter(_ -> requests.moveLeaderAt() == null)
+                        .map(_ -> Request.PATH
                                 + "moveLeaderTo has no effect alone: set moveLeaderAt to the present time"));
     }
 
@@ -119,7 +119,7 @@ public final class MaintenanceSteps {
     private static Contribution ofServing(
             MaintainedCluster cluster, DefragmentationRecord record, RequestSteps requests) {
         var steps = new DefragmentationSteps(cluster, record);
-        var alarm = Optional.of(new NoSpaceSteps(cluster, record)).filter(any -> cluster.hasNoSpace());
+        var alarm = Optional.of(new NoSpaceSteps(cluster, record)).filter(_ -> cluster.hasNoSpace());
         var request = RequestRecord.of(cluster.view().seen())
                 .open(Request.DEFRAGMENT, cluster.view().spec());
         var requested = request.map(open -> RequestSteps.toDefragment(cluster, open, record))
@@ -165,7 +165,7 @@ public final class MaintenanceSteps {
             }
         }
         return new DefragmentationSteps(cluster, record)
-                .propose(due, Priority.ROUTINE, "", cause -> Plan.withoutStatus())
+                .propose(due, Priority.ROUTINE, "", _ -> Plan.withoutStatus())
                 .with(plan);
     }
 }

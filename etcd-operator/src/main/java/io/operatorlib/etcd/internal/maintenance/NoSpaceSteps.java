@@ -57,7 +57,7 @@ final class NoSpaceSteps {
     /** The same steps, with what is done about the alarm in the conditions. */
     private Contribution report(Contribution steps, String remedy, Report.Level level) {
         var report = new Report(Reason.MEMBER_COMPLAINS, describe(remedy), level, Optional.empty());
-        var reported = steps.mapReports(any -> report)
+        var reported = steps.mapReports(_ -> report)
                 .with(Plan.<ClusterStatus>withoutStatus().condition(DatabaseReport.noSpace(report.message())));
         return steps.proposals().isEmpty() ? reported.with(report) : reported;
     }
@@ -67,7 +67,7 @@ final class NoSpaceSteps {
                 + cluster.spaces().stream()
                         .max(Comparator.comparing(Space::size))
                         // sizes from before the alarm would contradict it
-                        .filter(any -> Databases.of(cluster.view().seen()).members().stream()
+                        .filter(_ -> Databases.of(cluster.view().seen()).members().stream()
                                 .anyMatch(Etcd.Database::noSpace))
                         .map(space -> ": the database has " + Space.text(space.size()) + ", of which "
                                 + Space.text(space.inUse()) + " are in use, and the quota is "

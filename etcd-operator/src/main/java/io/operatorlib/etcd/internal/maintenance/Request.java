@@ -52,9 +52,9 @@ enum Request {
     Optional<Instant> time(ClusterSpec spec) {
         try {
             return text(spec)
-                    .filter(any -> this != REPLACE)
+                    .filter(_ -> this != REPLACE)
                     .map(text -> OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.empty();
         }
     }
@@ -62,7 +62,7 @@ enum Request {
     /** Why the field is refused; empty if it is valid or missing. */
     Optional<String> problem(ClusterSpec spec) {
         return text(spec)
-                .filter(any -> value(spec).isEmpty())
+                .filter(_ -> value(spec).isEmpty())
                 .map(text -> PATH + field + " is " + text + ", which is no time: write it as 2030-12-24T02:30:00Z");
     }
 }

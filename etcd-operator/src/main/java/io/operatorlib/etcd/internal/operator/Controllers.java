@@ -116,7 +116,7 @@ public final class Controllers {
             controller = CatchUp.observedBy(controller, etcd, uploaders.get());
         }
         if (readsNodes) {
-            controller = controller.watches(NodeView.SELECTION, (cluster, node) -> true);
+            controller = controller.watches(NodeView.SELECTION, (_, _) -> true);
         }
         var comparisons = new ComparisonObserver(etcd);
         var clusters = image.watchedBy(controller

@@ -90,7 +90,7 @@ public final class EtcdInstallation {
         for (Crd crd : CustomResources.ALL) {
             // only the CRD of a kind with a controller has the default status
             var operator =
-                    converting.crd(crd).controller(Controller.of(crd.kind()).reconcile(seen -> Plan.withoutStatus()));
+                    converting.crd(crd).controller(Controller.of(crd.kind()).reconcile(_ -> Plan.withoutStatus()));
             installation = installation.chartFile("crds/" + crd.kind().plural() + ".yaml", operator.crdManifests());
         }
         return installation;

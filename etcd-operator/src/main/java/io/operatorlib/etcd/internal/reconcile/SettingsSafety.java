@@ -43,7 +43,7 @@ final class SettingsSafety {
     /** Empty if there are no members yet. */
     static Optional<Condition> of(ClusterView view, DatabaseReport database) {
         return view.findRecord()
-                .map(any -> new SettingsSafety(view)
+                .map(_ -> new SettingsSafety(view)
                         .summarize(Optional.ofNullable(database.status())
                                 .map(ClusterStatus.Database::sizeBytes)
                                 .orElse(0L)));
@@ -137,7 +137,7 @@ final class SettingsSafety {
 
     private Optional<Condition> checkQuota() {
         return Refusals.describeLasting(view.seen())
-                .filter(any -> CertificateIssuer.lacksRoomForReserve(view.lastOutcome()))
+                .filter(_ -> CertificateIssuer.lacksRoomForReserve(view.lastOutcome()))
                 .map(refusal -> Condition.of(
                         TYPE,
                         false,

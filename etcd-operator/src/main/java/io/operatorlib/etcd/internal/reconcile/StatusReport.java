@@ -85,7 +85,7 @@ final class StatusReport {
                 .condition(faultTolerant());
         var safe = safety.map(reported::condition).orElse(reported);
         var snapshot = view.findRecord()
-                .filter(any -> view.hasStarted())
+                .filter(_ -> view.hasStarted())
                 .flatMap(record ->
                         new UpgradeSnapshot(view.seen(), inventory, record).condition(Optional.of(view.target())));
         var conditions = encryption
@@ -172,10 +172,9 @@ final class StatusReport {
         }
         // a corrupt member is removed at once, and remains the cause until its successor has joined
         return members.findCause()
-                .filter(any -> !view.isCorrupt())
+                .filter(_ -> !view.isCorrupt())
                 .or(() -> Optional.of(Diagnosis.Cause.CORRUPT)
-                        .filter(any ->
-                                view.isCorrupt() || !view.corrupt().names().isEmpty()))
+                        .filter(_ -> view.isCorrupt() || !view.corrupt().names().isEmpty()))
                 .map(Diagnosis.Cause::code)
                 .orElse(next.reason().code());
     }

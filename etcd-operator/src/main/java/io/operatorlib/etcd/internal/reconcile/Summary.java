@@ -63,7 +63,7 @@ final class Summary {
                 .findFirst();
         var problem = outstanding
                 .or(this::findShortfall)
-                .or(() -> findFullQuota().filter(any -> reports.isEmpty() && !lacksOnlyReserve));
+                .or(() -> findFullQuota().filter(_ -> reports.isEmpty() && !lacksOnlyReserve));
         this.ready = problem.isEmpty();
         // a pause, or the defragmentation of the only member, is the cause of what clients miss
         boolean explained = view.spec().isPaused()
@@ -215,7 +215,7 @@ final class Summary {
     /** A write that keeps being refused is why a change does not go on. Other reports keep their reason. */
     private Report addRefusal(Report other) {
         return Refusals.describeLasting(view.seen())
-                .filter(any -> !view.spec().isPaused())
+                .filter(_ -> !view.spec().isPaused())
                 .map(refusal -> other.level() == Report.Level.WAITING && other.reason() != Reason.HIBERNATED
                         ? Report.waiting(Reason.OBJECT_REFUSED, refusal)
                         : other.withMessage(refusal + ". Apart from that, " + other.message()))

@@ -14,7 +14,7 @@ public final class LongRevisions {
         return view.findMap()
                 .map(Restoration::lastRevision)
                 .filter(Revisions::isLong)
-                .map(any -> Condition.of(
+                .map(_ -> Condition.of(
                         type,
                         false,
                         "LongRevisions",

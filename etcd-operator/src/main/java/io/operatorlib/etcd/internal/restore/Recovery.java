@@ -63,7 +63,7 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
 
     /** Why a restore that has begun must end; empty if it need not. */
     Optional<ProgramResult.Failed> findRefusal() {
-        return Optional.of(NEEDLESS).filter(any -> isGuarded() && hasQuorum() && !isQuorumEnding());
+        return Optional.of(NEEDLESS).filter(_ -> isGuarded() && hasQuorum() && !isQuorumEnding());
     }
 
     /** Tells whether a restore that has begun must begin again. */
@@ -82,7 +82,7 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
     Plan<ClusterStatus> checkOnceMore(RestoreAttempt attempt) {
         var plan = Plan.<ClusterStatus>withoutStatus();
         return findLimit(attempt)
-                .filter(any -> isGuarded())
+                .filter(_ -> isGuarded())
                 .map(limit -> plan.run(new UnchangedMembers(target.record().clusterId(), limit)))
                 .orElse(plan);
     }

@@ -67,7 +67,7 @@ final class Replacement {
         return Contribution.of(target.openRequests()
                 .filter(any ->
                         !any.uid().equals(restoration.request()) && view.now().isBefore(any.expiresAt()))
-                .filter(any -> !view.isUnobserved())
+                .filter(_ -> !view.isUnobserved())
                 .findFirst()
                 .map(this::giveWayTo)
                 .orElse(plan));

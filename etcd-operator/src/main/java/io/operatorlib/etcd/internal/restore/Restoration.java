@@ -170,7 +170,7 @@ public record Restoration(
     private Optional<RestoreStatus.Reached> findReached(PodView pod) {
         return new RestoreAttempt(pod)
                 .findFetched()
-                .filter(any -> SeedRestore.parse(how).source().to() != null)
+                .filter(_ -> SeedRestore.parse(how).source().to() != null)
                 .map(result ->
                         new RestoreStatus.Reached(result.revision(), result.restoredTo(), result.provenRevision()));
     }

@@ -101,7 +101,7 @@ public final class RestoreReconciler {
         }
         if (current.isPresent() && cluster.isPresent()) {
             return problem(cluster.get())
-                    .filter(any -> cluster.get().paused())
+                    .filter(_ -> cluster.get().paused())
                     .or(asked::held)
                     .map(why -> reportWait("Restoring", why + since(asked) + ". The cluster has not been changed"))
                     .orElseGet(() -> reportProgress(current.get(), cluster.get()));
@@ -182,8 +182,8 @@ public final class RestoreReconciler {
                     .map(json -> new Gson().fromJson(json, Applied.class))
                     .map(Applied::status)
                     .filter(Applied.Status::succeeded)
-                    .map(status -> "a snapshot that was restored before this manifest was exported");
-        } catch (JsonParseException e) {
+                    .map(_ -> "a snapshot that was restored before this manifest was exported");
+        } catch (JsonParseException _) {
             return Optional.empty();
         }
     }

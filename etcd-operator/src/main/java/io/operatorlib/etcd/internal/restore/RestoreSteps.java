@@ -94,7 +94,7 @@ public final class RestoreSteps {
     private Contribution followRestoreFrom(SeedRestore restore) {
         if (target.record().hasFormed()) {
             return SeedRemoval.propose(target)
-                    .filter(any -> Boolean.TRUE.equals(restore.removesSeed()))
+                    .filter(_ -> Boolean.TRUE.equals(restore.removesSeed()))
                     .map(Contribution::of)
                     .orElse(Contribution.NONE);
         }
@@ -104,7 +104,7 @@ public final class RestoreSteps {
         }
         var clients = RestoreWarnings.describeClients(
                         view.spec(), target.record().template())
-                .filter(any -> hasFetchedData());
+                .filter(_ -> hasFetchedData());
         if (clients.isPresent()) {
             plan = plan.warningEvent(
                     RestoreWarnings.RESTART_CLIENTS, "if they have used the former cluster, " + clients.get());

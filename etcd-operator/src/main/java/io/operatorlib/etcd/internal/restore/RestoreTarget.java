@@ -94,7 +94,7 @@ record RestoreTarget(ClusterView view) {
     /** The voting members that serve and are not corrupt, the leader first. */
     List<String> serving() {
         return membership().stream()
-                .flatMap(known -> view.members().stream())
+                .flatMap(_ -> view.members().stream())
                 .filter(member -> member.state() == MemberState.VOTER_SERVING)
                 .filter(member -> !view.corrupt().isOutvoted(member.name()))
                 .sorted(Comparator.comparing(member -> !member.leader()))
@@ -153,8 +153,8 @@ record RestoreTarget(ClusterView view) {
         }
         // invalid settings must not bring back an encryption that the spec no longer has
         return SpecCheck.settingsProblem(view.spec())
-                .or(() -> Optional.of(view.target().message()).filter(any -> view.isSpecTooSmall()))
-                .filter(any -> !Objects.equals(template().tls(), view.declared().tls()))
+                .or(() -> Optional.of(view.target().message()).filter(_ -> view.isSpecTooSmall()))
+                .filter(_ -> !Objects.equals(template().tls(), view.declared().tls()))
                 .or(() -> RestoreSource.versionProblem(template().version()));
     }
 

@@ -26,7 +26,7 @@ final class SeedRemoval {
                 .filter(pod ->
                         pod.template().filter(made -> !isLeftToRollout(made)).isPresent())
                 .findFirst()
-                .filter(any -> canSpareMember(target))
+                .filter(_ -> canSpareMember(target))
                 .flatMap(pod -> view.findMember(pod.name()))
                 .map(seed -> new MembershipSteps(view, Arbiter.Priority.ROLLOUT, Optional.empty())
                         .remove(seed)

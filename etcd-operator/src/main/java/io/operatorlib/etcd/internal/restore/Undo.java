@@ -208,7 +208,7 @@ public record Undo(
     private static Optional<Instant> keptUntil(Meta claim) {
         try {
             return Optional.ofNullable(claim.annotations().get(KEEP_UNTIL)).map(Instant::parse);
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.empty(); // a user has edited it, to keep the volume
         }
     }

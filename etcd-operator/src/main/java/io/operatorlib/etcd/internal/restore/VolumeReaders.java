@@ -46,7 +46,7 @@ record VolumeReaders(RestoreTarget target, RestoreRequest request, UnaryOperator
                     .filter(PodView.RestoreStep::complete)
                     .findFirst()
                     .map(step -> ProgramResult.GSON.fromJson(step.result(), Reading.class));
-        } catch (JsonParseException e) {
+        } catch (JsonParseException _) {
             return Optional.empty(); // another pod reads it again
         }
     }

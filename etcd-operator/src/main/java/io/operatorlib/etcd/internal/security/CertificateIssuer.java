@@ -151,7 +151,7 @@ public final class CertificateIssuer {
     private Plan<ClusterStatus> makeRoom() {
         var plan = Plan.<ClusterStatus>withoutStatus();
         return find(SecretNames.spare(view.meta()))
-                .filter(any -> ApiRefusals.isByQuotaOnSecrets(view.lastOutcome())
+                .filter(_ -> ApiRefusals.isByQuotaOnSecrets(view.lastOutcome())
                         && !isPaused()
                         && findSigningAuthority().isPresent())
                 .map(spare -> plan.delete(spare.named()))
@@ -167,7 +167,7 @@ public final class CertificateIssuer {
         String name = SecretNames.copies(view.meta().name());
         if (copies.equals(TlsCopies.NONE)) {
             return find(name)
-                    .filter(any -> !isPaused())
+                    .filter(_ -> !isPaused())
                     .map(secret -> before.delete(secret.named()))
                     .orElse(before);
         }

@@ -63,7 +63,7 @@ public final class UserChanges {
     /** Reads what {@link #of} needs to know. */
     static EtcdAuth.State read(EtcdAuth etcd, @Nullable AuthSpec auth) {
         return auth == null
-                ? etcd.read(name -> false, role -> false)
+                ? etcd.read(_ -> false, _ -> false)
                 : etcd.read(name -> RESERVED.contains(name) || declares(auth, name), role -> role.startsWith(RIGHTS));
     }
 

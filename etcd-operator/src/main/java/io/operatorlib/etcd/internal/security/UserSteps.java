@@ -109,7 +109,7 @@ public record UserSteps(State state, Plan<ClusterStatus> plan, Optional<String> 
                         .minor()
                         .map(minor -> minor < OLDEST_MINOR)
                         .orElseGet(() -> record.template().isBefore(OLDEST_MINOR)))
-                .map(record -> "spec.authentication needs etcd 3.5 or later: raise spec.version");
+                .map(_ -> "spec.authentication needs etcd 3.5 or later: raise spec.version");
     }
 
     private static UserSteps compare(ClusterView view, AuthSpec auth, Passwords passwords, EtcdAuth.State found) {

@@ -39,7 +39,7 @@ record Choices(ClusterView view, List<EarlierCluster> earlier, List<String> reti
                 && expected.isEmpty();
         return cluster.obstacle(view.seen())
                 .or(cluster::doubt)
-                .or(() -> Optional.of("spec.restoreFrom names other data").filter(any -> otherData));
+                .or(() -> Optional.of("spec.restoreFrom names other data").filter(_ -> otherData));
     }
 
     /** The message of the condition: what was found, and one command for each choice. */

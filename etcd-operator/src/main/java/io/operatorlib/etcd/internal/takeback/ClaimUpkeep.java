@@ -154,7 +154,7 @@ public final class ClaimUpkeep {
         var annotations = removeMarks();
         annotations.put(MemberVolume.keptAnnotation(seen.spec()), "true");
         findRetainingTemplate(claim)
-                .filter(any -> !MemberVolume.isKeptOnRequest(seen.spec()))
+                .filter(_ -> !MemberVolume.isKeptOnRequest(seen.spec()))
                 .ifPresent(template -> annotations.put(
                         Annotations.TEMPLATE, removeRetention(template).json()));
         return changeOwner(seen, claim, /* owned= */ false, annotations);

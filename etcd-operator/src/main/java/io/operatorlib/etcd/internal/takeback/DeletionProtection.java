@@ -60,7 +60,7 @@ public final class DeletionProtection {
     public static Plan<ClusterStatus> addNoteAndConditions(
             Observed<ClusterSpec, ClusterStatus> seen, MemberInventory inventory, Plan<ClusterStatus> plan) {
         var found = BootstrapRecord.find(seen).map(BootstrapRecord::read);
-        var whole = found.filter(any -> !seen.spec().isPaused())
+        var whole = found.filter(_ -> !seen.spec().isPaused())
                 .filter(BootstrapRecord::hasFormed)
                 .map(record -> ClusterNote.findChanges(seen, record))
                 .filter(changes -> !changes.isEmpty())

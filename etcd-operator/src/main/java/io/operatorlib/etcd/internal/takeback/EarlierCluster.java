@@ -35,12 +35,12 @@ record EarlierCluster(String id, Optional<Part> map, List<Part> members) {
         strays.stream()
                 .filter(part -> part.isOfMember() && !part.isRetired() && part.mayHaveData())
                 .filter(part -> !excluded.contains(part.name(), part.meta().annotations()))
-                .forEach(part -> byId.computeIfAbsent(part.annotation(Annotations.CLUSTER_ID), any -> new ArrayList<>())
+                .forEach(part -> byId.computeIfAbsent(part.annotation(Annotations.CLUSTER_ID), _ -> new ArrayList<>())
                         .add(part));
         return byId.entrySet().stream()
                 .map(group -> new EarlierCluster(
                         group.getKey(),
-                        map.filter(any -> recorded.orElseThrow().equals(group.getKey())),
+                        map.filter(_ -> recorded.orElseThrow().equals(group.getKey())),
                         group.getValue()))
                 .toList();
     }

@@ -89,7 +89,7 @@ final class BackupPodsTest {
         assertThat(template.getMetadata().getAnnotations())
                 .containsEntry("mesh", "no")
                 .containsEntry("sidecar.istio.io/nativeSidecar", "true")
-                .noneSatisfy((key, value) -> assertThat(key).contains("apparmor"));
+                .noneSatisfy((key, _) -> assertThat(key).contains("apparmor"));
         assertThat(spec.asMap()).containsAllEntriesOf(Json.parse("""
                 {nodeSelector: {pool: db}, tolerations: [{key: db}], priorityClassName: high,
                  imagePullSecrets: [{name: registry}], serviceAccountName: nightly-backup,

@@ -29,7 +29,7 @@ final class ComparisonObserverTest {
     private final ComparisonObserver observer = new ComparisonObserver((Etcd) Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {Etcd.class},
-            (etcd, method, arguments) ->
+            (etcd, _, arguments) ->
                     arguments[0] instanceof Etcd.Endpoint endpoint ? member(endpoint.peerUrl()) : etcd));
     private long revision = 100;
     private boolean written;

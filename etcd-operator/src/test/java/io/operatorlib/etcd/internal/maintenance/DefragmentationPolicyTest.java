@@ -50,7 +50,7 @@ final class DefragmentationPolicyTest {
             """)
     void aMemberIsDueIfThatGainsEnough(String settings, long size, long inUse, long quota, boolean alone, boolean due) {
         assertThat(policy(settings).due(space(size, inUse, quota), alone, Instant.EPOCH, NOW))
-                .isEqualTo(Optional.of(NOW).filter(any -> due));
+                .isEqualTo(Optional.of(NOW).filter(_ -> due));
     }
 
     @Test

@@ -364,8 +364,7 @@ final class MaintenanceStepsTest {
                 .getMetadata()
                 .getAnnotations()
                 .compute(
-                        DefragmentationRecord.ANNOTATION,
-                        (key, json) -> json.replace("\"sent\":true", "\"sent\":false"));
+                        DefragmentationRecord.ANNOTATION, (_, json) -> json.replace("\"sent\":true", "\"sent\":false"));
         var step = Plan.withoutStatus().run(new MaintenanceAction.Defragment(0, List.of(), 0, "db-a", 0));
         cluster.lastOutcome = Outcome.Failed.of(step, Outcome.Cause.ACTION_FAILED, "EtcdRefused", "no space left");
         if (pollIsPending) {

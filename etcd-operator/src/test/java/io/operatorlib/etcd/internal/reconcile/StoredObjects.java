@@ -85,7 +85,7 @@ final class StoredObjects {
                     ? List.of("*.db." + key.namespace() + ".svc", "db-client." + key.namespace() + ".svc")
                     : List.of();
             var own = key.name().matches("db-ca(-spare)?") ? authority : authority.issue(key.name(), hosts, now, YEAR);
-            Json.object(secret, "data").asMap().replaceAll((name, placeholder) -> {
+            Json.object(secret, "data").asMap().replaceAll((name, _) -> {
                 String text = switch (name) {
                     case "ca.crt" -> authority.chain();
                     case "tls.crt", "gateway.crt" -> own.chain();
@@ -161,7 +161,7 @@ final class StoredObjects {
         // the other relations select the only cluster of a file, or objects that no file has
         seen.watched(
                 watched.selection().seenAs(),
-                select(watched.selection(), any -> true)
+                select(watched.selection(), _ -> true)
                         .filter(view -> !(watched instanceof Watch.ByMapper<S, T, ?, V> mapper)
                                 || mapper.keys()
                                         .apply(view)

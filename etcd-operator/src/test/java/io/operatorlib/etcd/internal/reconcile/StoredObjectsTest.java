@@ -417,7 +417,7 @@ final class StoredObjectsTest {
 
     private static void assertUploaderAndScheduleAreKept(StoredObjects stored, String imageName) {
         var image = OperatorImage.named(imageName);
-        var backups = Controllers.backups(image, url -> "");
+        var backups = Controllers.backups(image, _ -> "");
         var seen = stored.observe(backups, stored.find("EtcdBackup", "nightly").orElseThrow());
         ValueInternals.declarationsOf(backups).polls().forEach(polled -> leavePending(seen, polled.type()));
 

@@ -194,7 +194,7 @@ final class CertificateLifetimesTest {
 
         private void accept(IssuedSecret shown, String other, String authorities) {
             var certificate = shown.certificate();
-            var end = ends.computeIfAbsent(List.of(certificate.chain(), authorities), any -> {
+            var end = ends.computeIfAbsent(List.of(certificate.chain(), authorities), _ -> {
                 var signer = Stream.of(authorities.split("(?=-----BEGIN)", -1))
                         .filter(certificate::isSignedBy)
                         .findFirst()

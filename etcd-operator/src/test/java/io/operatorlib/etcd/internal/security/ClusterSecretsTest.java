@@ -187,7 +187,7 @@ final class ClusterSecretsTest {
     }
 
     private static void failToRead(ClusterFixture cluster) {
-        cluster.named = ExternalState.known(MemberSecrets.read(cluster.seen(), name -> {
+        cluster.named = ExternalState.known(MemberSecrets.read(cluster.seen(), _ -> {
             throw new IllegalStateException("the API server is overloaded");
         }));
     }

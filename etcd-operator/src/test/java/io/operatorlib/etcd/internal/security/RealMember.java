@@ -111,7 +111,7 @@ final class RealMember implements AutoCloseable {
                                         + body)
                                 .getBytes(StandardCharsets.UTF_8));
                 return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            } catch (SSLException | SocketException e) {
+            } catch (SSLException | SocketException _) {
                 return "";
             }
         }

@@ -320,7 +320,7 @@ class TakeBackTest {
         namespace = "staging";
         assertThat(question()).contains("volume claims are missing");
         name = "other";
-        annotations.replaceAll((key, value) -> value.replace("db", name));
+        annotations.replaceAll((_, value) -> value.replace("db", name));
         assertThat(next()).isEmpty();
     }
 }

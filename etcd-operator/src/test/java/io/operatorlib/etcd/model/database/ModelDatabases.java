@@ -47,7 +47,7 @@ public final class ModelDatabases {
 
     /** A client adds values, and overwrites others. That stops at the quota, and raises the alarm. */
     public void write(long newValues, long overwritten) {
-        var members = model.running(process -> true);
+        var members = model.running(_ -> true);
         long quota =
                 members.stream().mapToLong(member -> member.flags.quota()).min().orElse(0);
         if (alarm || members.isEmpty()) {
@@ -92,7 +92,7 @@ public final class ModelDatabases {
 
     public long size(EtcdProcess member) {
         long copy = files.values().stream().max(Long::compare).orElse(0L);
-        return Math.max(files.computeIfAbsent(member.id(), any -> copy), inUse());
+        return Math.max(files.computeIfAbsent(member.id(), _ -> copy), inUse());
     }
 
     public boolean hasAlarm() {

@@ -88,7 +88,7 @@ public final class ModelSnapshots {
             try {
                 scheduler.sleep(Duration.ofMillis(scheduler.random().nextInt(SHORTEST_MILLIS, LONGEST_MILLIS)));
                 run.finish();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -234,7 +234,7 @@ public final class ModelSnapshots {
                 newest = new Snapshot(
                         newest.key(),
                         model.agreed(model.clusters().stream()
-                                        .reduce((older, newer) -> newer)
+                                        .reduce((_, newer) -> newer)
                                         .orElseThrow())
                                 .keys());
             }

@@ -60,7 +60,7 @@ public final class ModelUploaders {
     /** The report at a URL; empty if nothing answers. */
     public Optional<String> answer(String url) {
         return Optional.ofNullable(running.get(url))
-                .filter(any -> reachable)
+                .filter(_ -> reachable)
                 .map(uploader -> new Gson().toJson(uploader.report()));
     }
 
@@ -73,7 +73,7 @@ public final class ModelUploaders {
                     uploader.upload();
                     scheduler.sleep(SEGMENT);
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -155,7 +155,7 @@ public final class ModelUploaders {
                     store.isAvailable() ? null : "the store refuses",
                     periods.values().stream()
                             .map(Period::from)
-                            .reduce((older, newer) -> newer)
+                            .reduce((_, newer) -> newer)
                             .orElse(null));
         }
 

@@ -91,7 +91,7 @@ final class ModelNodes {
                             .forEach(pod -> schedule(pod, sim));
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

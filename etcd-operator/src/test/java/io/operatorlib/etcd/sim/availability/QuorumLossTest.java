@@ -32,7 +32,7 @@ class QuorumLossTest {
     }
 
     private static List<EtcdProcess> members(TestCluster cluster) {
-        return cluster.model().running(process -> true);
+        return cluster.model().running(_ -> true);
     }
 
     private static String ready(TestCluster cluster) {

@@ -269,7 +269,7 @@ final class ContinuousBackupTest {
             var cluster = backup.cluster();
             backup.edit("{'encryption':{'secret':'keys'}}");
             backup.reports("Ready", "True");
-            cluster.model().running(process -> true).forEach(cluster.faults()::emptyVolume);
+            cluster.model().running(_ -> true).forEach(cluster.faults()::emptyVolume);
             backup.eventually(
                     "the loss is reported",
                     () -> cluster.state().condition("Ready").startsWith("False DataLost"));

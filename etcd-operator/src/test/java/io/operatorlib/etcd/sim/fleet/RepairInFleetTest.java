@@ -72,8 +72,7 @@ class RepairInFleetTest {
                                 new DefaultPodsOnly(ports.kubeApi()), ports.scheduler(), runtime.containers(), node)
                         .run());
         cluster.operator(ports -> {
-            var unused = EtcdOperator.ofClusters(
-                            others.clientBeside(new ModelEtcdClient(model, ports), ports.scheduler()))
+            var _ = EtcdOperator.ofClusters(others.clientBeside(new ModelEtcdClient(model, ports), ports.scheduler()))
                     .start(ports.environment());
         });
         pass(5);

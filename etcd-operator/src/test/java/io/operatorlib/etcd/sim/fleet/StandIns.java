@@ -123,7 +123,7 @@ final class StandIns {
     private static void sleep(Scheduler scheduler, Duration time) {
         try {
             scheduler.sleep(time);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new EtcdException(EtcdException.Reason.NO_ANSWER, "interrupted");
         }

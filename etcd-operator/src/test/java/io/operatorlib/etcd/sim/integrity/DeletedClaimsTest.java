@@ -34,7 +34,7 @@ class DeletedClaimsTest {
 
     static List<Arguments> nextSteps() {
         List<Named<Consumer<TestCluster>>> steps = List.of(
-                Named.of("nothing", cluster -> {}),
+                Named.of("nothing", _ -> {}),
                 Named.of("an edit", cluster -> cluster.editSpec("options", "{\"maxTxnOps\":256}")),
                 Named.of("an upgrade", cluster -> cluster.version("3.7.3")),
                 Named.of("a hibernation", DeletedClaimsTest::hibernateAndResume));
@@ -209,7 +209,7 @@ class DeletedClaimsTest {
     void aHibernationDoesNotCountOnVolumesThatHaveLostTheirContent() {
         try (var sim = Sim.seeded(1)) {
             var cluster = start(sim, 3);
-            var members = cluster.model().running(process -> true);
+            var members = cluster.model().running(_ -> true);
             String last = members.get(0).flags.name();
             cluster.kubernetes().delete(TestCluster.CLAIMS + "/" + last);
             members.subList(1, 3).forEach(cluster.faults()::emptyVolume);

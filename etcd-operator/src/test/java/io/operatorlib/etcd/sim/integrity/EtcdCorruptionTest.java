@@ -58,7 +58,7 @@ class EtcdCorruptionTest {
 
     @Test
     void anEditDoesNotSpreadTheDataOfACorruptLeader() {
-        play(3, (sim, cluster) -> {
+        play(3, (_, cluster) -> {
             var healthy = followers(cluster);
             leader(cluster).dir.damage(1);
             cluster.resize(5);
@@ -145,7 +145,7 @@ class EtcdCorruptionTest {
 
     @Test
     void replacementsEndIfEachNewMemberDiffersToo() {
-        play(3, (sim, cluster) -> {
+        play(3, (_, cluster) -> {
             var healthy = followers(cluster);
             cluster.editSpec("maintenance", OFTEN);
             cluster.eventually(TestCluster.CONVERGED, "the operator gives up", () -> {

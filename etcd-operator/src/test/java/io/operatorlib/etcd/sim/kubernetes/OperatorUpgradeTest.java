@@ -20,7 +20,7 @@ class OperatorUpgradeTest {
                                 .withBudgets()
                                 .withStorage(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> cluster.createOnVolumes(3))
+                .setup((_, cluster, _) -> cluster.createOnVolumes(3))
                 .eventually("three members serve", TestCluster::isComplete)
                 .quietFor(Duration.ofMinutes(2));
         String release = System.getProperty("operatorlib.release");

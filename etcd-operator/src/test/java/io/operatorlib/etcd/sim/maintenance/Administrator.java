@@ -111,7 +111,7 @@ record Administrator(Sim sim, TestCluster cluster) {
     }
 
     List<EtcdProcess> members() {
-        return cluster.model().running(process -> true);
+        return cluster.model().running(_ -> true);
     }
 
     String member(boolean leader) {

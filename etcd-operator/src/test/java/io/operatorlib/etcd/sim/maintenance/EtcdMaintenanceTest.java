@@ -304,7 +304,7 @@ class EtcdMaintenanceTest {
                                 .withBudgets()
                                 .withStorage(),
                         TestCluster::kubernetes)
-                .setup((sim, cluster, choice) -> {
+                .setup((sim, cluster, _) -> {
                     cluster.editSpec("options", "{\"quotaBackendBytes\":\"400Mi\"}");
                     cluster.editSpec("maintenance", "{\"compactWhenFull\":true}");
                     if (sim.scheduler().random().nextBoolean()) {

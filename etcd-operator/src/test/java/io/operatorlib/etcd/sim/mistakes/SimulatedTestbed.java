@@ -109,7 +109,7 @@ final class SimulatedTestbed implements Testbed {
 
     @Override
     public List<JsonObject> list(KindRef kind) {
-        return lists.computeIfAbsent(kind.plural(), any -> {
+        return lists.computeIfAbsent(kind.plural(), _ -> {
             var objects = new ArrayList<JsonObject>();
             reader.list(ListQuery.all(kind).in(namespace()), objects::add);
             return objects;

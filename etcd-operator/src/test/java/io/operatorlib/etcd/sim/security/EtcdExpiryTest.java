@@ -168,7 +168,7 @@ class EtcdExpiryTest {
                 if (random.nextBoolean()) {
                     sim.crash(Duration.ofDays(random.nextInt(1, 60)).dividedBy(PACE));
                 } else if (cluster.isComplete()) {
-                    cluster.model().kill(cluster.model().running(any -> true).get(random.nextInt(3)));
+                    cluster.model().kill(cluster.model().running(_ -> true).get(random.nextInt(3)));
                 }
             }
             cluster.converges(3);
@@ -187,7 +187,7 @@ class EtcdExpiryTest {
                                 secrets.put(name, IssuedSecret.of(JSON.deserialize(json.toString(), V1Secret.class)))));
                 changed.clear();
             }
-            var running = cluster.model().running(any -> true);
+            var running = cluster.model().running(_ -> true);
             trusted.keySet().retainAll(running);
             running.forEach(member ->
                     trusted.putIfAbsent(member, secret(member.flags.name()).authorities()));
@@ -210,7 +210,7 @@ class EtcdExpiryTest {
 
         private void accept(String name, String authorities, Instant today) {
             var certificate = secret(name).certificate();
-            var end = ends.computeIfAbsent(List.of(certificate.chain(), authorities), any -> {
+            var end = ends.computeIfAbsent(List.of(certificate.chain(), authorities), _ -> {
                 var signer = Stream.of(authorities.split("(?=-----BEGIN)", -1))
                         .filter(certificate::isSignedBy)
                         .findFirst()

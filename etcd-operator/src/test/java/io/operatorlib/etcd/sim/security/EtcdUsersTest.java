@@ -63,7 +63,7 @@ class EtcdUsersTest {
     }
 
     private static Set<String> users(TestCluster cluster) {
-        return cluster.model().auth().read(any -> false, any -> false).users().keySet();
+        return cluster.model().auth().read(_ -> false, _ -> false).users().keySet();
     }
 
     private void crashAtEachWrite(String name, Consumer<TestCluster> story) {
@@ -89,7 +89,7 @@ class EtcdUsersTest {
             accepts(cluster, "root", "r2");
             cluster.editSpec("authentication", "{\"enabled\": false, \"users\": null}");
             reports(cluster, "AnonymousAccepted");
-            assertThat(cluster.model().auth().read(any -> true, any -> true).toString())
+            assertThat(cluster.model().auth().read(_ -> true, _ -> true).toString())
                     .contains("enabled=false")
                     .doesNotContain("shop");
         });

@@ -52,7 +52,7 @@ final class Handshakes {
 
     private Etcd recordCredentials(Etcd etcd) {
         return (Etcd) Proxy.newProxyInstance(
-                Etcd.class.getClassLoader(), new Class<?>[] {Etcd.class}, (proxy, method, arguments) -> {
+                Etcd.class.getClassLoader(), new Class<?>[] {Etcd.class}, (_, method, arguments) -> {
                     if (arguments != null && arguments[0] instanceof Credentials used && !used.equals(operator)) {
                         operator = used;
                         changed = true;
@@ -66,7 +66,7 @@ final class Handshakes {
     }
 
     private void recordStarts() {
-        var running = cluster.model().running(any -> true);
+        var running = cluster.model().running(_ -> true);
         members.keySet().retainAll(running);
         for (var process : running) {
             if (!members.containsKey(process)) {

@@ -222,7 +222,7 @@ final class Comeback {
 
     /** The processes of the members. */
     List<EtcdProcess> processes() {
-        return cluster.model().running(any -> true);
+        return cluster.model().running(_ -> true);
     }
 
     /** Waits for the question, and runs the command of the answer that begins with these words. */

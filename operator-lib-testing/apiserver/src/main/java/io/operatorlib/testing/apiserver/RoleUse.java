@@ -95,7 +95,7 @@ public final class RoleUse {
     }
 
     private Set<String> verbs(String qualifiedResource) {
-        return tried.computeIfAbsent(qualifiedResource, any -> ConcurrentHashMap.newKeySet());
+        return tried.computeIfAbsent(qualifiedResource, _ -> ConcurrentHashMap.newKeySet());
     }
 
     /** The permissions that no request used, for example {@code delete pods}, sorted. */

@@ -7,7 +7,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface Webhooks {
     /** Fails every call. */
-    Webhooks NONE = (clientConfig, review) -> {
+    Webhooks NONE = (_, _) -> {
         throw new IOException("this API server has no client for webhooks");
     };
 

@@ -132,7 +132,7 @@ public final class ApiProxy implements AutoCloseable {
 
     /** Injects a fault into all requests and open watches, until it is ended. */
     public void begin(ApiFault fault) {
-        on(any -> true).inject(fault);
+        on(_ -> true).inject(fault);
     }
 
     /** Ends a fault that {@link #begin} has injected. */

@@ -58,7 +58,7 @@ record ExecAnswers(KubeApi admin, PodConnections pods) {
                                     response.peekBody(STATUS_BYTES).string()),
                             "message")
                     .equals("Upgrade request required");
-        } catch (JsonParseException e) {
+        } catch (JsonParseException _) {
             return false;
         }
     }

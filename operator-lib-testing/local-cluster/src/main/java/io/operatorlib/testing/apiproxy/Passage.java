@@ -61,13 +61,13 @@ final class Passage {
     void pass(boolean own) {
         try {
             if (!own && http.header("authorization").isEmpty()) {
-                reply(new ApiFault.Refuse(any -> true, 401, "Unauthorized", "Unauthorized", Duration.ZERO).response());
+                reply(new ApiFault.Refuse(_ -> true, 401, "Unauthorized", "Unauthorized", Duration.ZERO).response());
             } else {
                 pass(call());
             }
         } catch (IOException e) {
             LOG.debug("a request did not get through path={} problem={}", http.path(), e.toString());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

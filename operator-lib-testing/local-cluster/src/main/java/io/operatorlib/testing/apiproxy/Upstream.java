@@ -78,7 +78,7 @@ final class Upstream implements AutoCloseable {
         try (var reader = Files.newBufferedReader(kubeconfig)) {
             var config = KubeConfig.loadKubeConfig(reader);
             config.setFile(kubeconfig.toFile());
-            var none = ClientBuilder.kubeconfig(config).setAuthentication(client -> {});
+            var none = ClientBuilder.kubeconfig(config).setAuthentication(_ -> {});
             return new Upstream(authenticate(config), none.build());
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw new IllegalStateException("the kubeconfig " + kubeconfig + " cannot be used: " + e, e);

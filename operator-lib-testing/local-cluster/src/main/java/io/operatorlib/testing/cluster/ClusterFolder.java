@@ -68,7 +68,7 @@ final class ClusterFolder implements AutoCloseable {
     private static boolean tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock() != null;
-        } catch (OverlappingFileLockException heldByThisJvm) {
+        } catch (OverlappingFileLockException _) {
             return false;
         }
     }

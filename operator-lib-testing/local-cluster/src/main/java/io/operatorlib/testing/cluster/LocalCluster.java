@@ -61,8 +61,7 @@ public final class LocalCluster implements AutoCloseable {
         node.runtime().serveAt(server);
         // the authorized command of an in-process client goes on over HTTPS, which has the streams
         Supplier<KubeApi> transport = Suppliers.memoize(() -> KubeApis.fromKubeconfig(kubeconfig()));
-        server.subresource(
-                "pods", "exec", (caller, request, pod) -> transport.get().send(request));
+        server.subresource("pods", "exec", (_, request, _) -> transport.get().send(request));
         try {
             https.writeKubeconfig(kubeconfig()); // last, so that a failed start leaves none
         } catch (RuntimeException e) {

@@ -47,7 +47,7 @@ final class LocalClusterExtension implements ParameterResolver {
         ExtensionContext owner = settings.perTest() ? context : annotated;
         // a store also finds the values of its parents, so the key names the owner
         return owner.getStore(CLUSTERS)
-                .getOrComputeIfAbsent(owner.getUniqueId(), id -> start(settings), Started.class)
+                .getOrComputeIfAbsent(owner.getUniqueId(), _ -> start(settings), Started.class)
                 .cluster();
     }
 

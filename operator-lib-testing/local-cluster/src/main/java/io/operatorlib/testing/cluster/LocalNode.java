@@ -131,7 +131,7 @@ public final class LocalNode implements AutoCloseable {
     private void runKubelet() {
         try {
             kubelet.run();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -178,7 +178,7 @@ public final class LocalNode implements AutoCloseable {
         try {
             controllers.stop(STOP_TIMEOUT);
             kubeletTask.join(STOP_TIMEOUT);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         runtime.close();

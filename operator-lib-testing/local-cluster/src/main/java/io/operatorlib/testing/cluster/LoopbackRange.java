@@ -51,7 +51,7 @@ final class LoopbackRange implements AutoCloseable {
                 try {
                     socket.bind(new InetSocketAddress(InetAddress.getByName(prefix + ".255.254"), PORT));
                     return new LoopbackRange(prefix, socket);
-                } catch (IOException inUse) {
+                } catch (IOException _) {
                     socket.close();
                 }
             } catch (IOException e) {
@@ -60,7 +60,7 @@ final class LoopbackRange implements AutoCloseable {
         }
         try (var anyPort = new ServerSocket()) {
             anyPort.bind(new InetSocketAddress("127." + FIRST + ".255.254", 0));
-        } catch (IOException notOurAddress) {
+        } catch (IOException _) {
             throw new NoIsolationException("its loopback interface does not have all addresses of 127.0.0.0/8");
         }
         throw new IllegalStateException("64 local clusters run on this machine, which is all that it has room for");

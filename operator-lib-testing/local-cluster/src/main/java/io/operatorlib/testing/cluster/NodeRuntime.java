@@ -49,7 +49,7 @@ final class NodeRuntime implements ContainerRuntime, PodConnections, AutoCloseab
     private final Map<String, Running> simulated = new ConcurrentHashMap<>();
     private final SimulatedContainers control = new SimulatedContainers(this::endSimulated);
     private volatile boolean keepsAbandonedCommands;
-    private volatile ExitListener listener = (containerId, exit) -> {};
+    private volatile ExitListener listener = (_, _) -> {};
 
     /** @param fallback the images for a machine without isolation; empty to throw there */
     NodeRuntime(LocalClusterOptions options, Optional<ImageCatalog> fallback, Disks disks, Scheduler scheduler) {

@@ -34,7 +34,7 @@ public final class SimulatedContainers {
     private final List<Answer> answers = new ArrayList<>();
     private final Map<String, List<String>> runningByJob = new HashMap<>();
     private final Map<String, Integer> exitCodeByJob = new HashMap<>();
-    private Predicate<ResourceKey> keptRunning = job -> false;
+    private Predicate<ResourceKey> keptRunning = _ -> false;
     private Duration readinessDelay = Duration.ZERO;
 
     private record Answer(String command, String stdout, String stderr, int exitCode) {}
@@ -102,7 +102,7 @@ public final class SimulatedContainers {
 
     synchronized void startedForJob(String containerId, ResourceKey job, String uid) {
         if (keptRunning.test(job) && !exitCodeByJob.containsKey(uid)) {
-            runningByJob.computeIfAbsent(uid, any -> new ArrayList<>()).add(containerId);
+            runningByJob.computeIfAbsent(uid, _ -> new ArrayList<>()).add(containerId);
         } else {
             exit.accept(containerId, exitCodeByJob.getOrDefault(uid, 0));
         }

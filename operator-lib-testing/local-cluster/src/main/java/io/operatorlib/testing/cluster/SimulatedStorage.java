@@ -21,11 +21,7 @@ public final class SimulatedStorage {
     public static void addTo(SimCluster cluster) {
         new FirstObjects(cluster.server().as(Caller.ADMIN)).createStorageClass();
         var surroundings = new ClusterControllers.Surroundings(
-                () -> LocalCluster.kinds(cluster.server()),
-                FirstObjects.PROVISIONER,
-                Path.of("/volumes"),
-                folder -> {},
-                "");
+                () -> LocalCluster.kinds(cluster.server()), FirstObjects.PROVISIONER, Path.of("/volumes"), _ -> {}, "");
         cluster.program(
                 "storage", ports -> ClusterControllers.ofStorage(ports.kubeApi(), ports.scheduler(), surroundings));
     }

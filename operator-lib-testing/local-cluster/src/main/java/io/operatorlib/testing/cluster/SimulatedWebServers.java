@@ -51,7 +51,7 @@ final class SimulatedWebServers implements AutoCloseable {
             HttpServer http = FileServer.start(
                     path -> read(container, normalize(root + "/" + path)),
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                    line -> {});
+                    _ -> {});
             byContainer.put(container.id(), new Server(container.podUid(), arguments.port(), http));
         } catch (IOException e) {
             throw new ContainerException("CreateContainerError", "httpd cannot listen: " + e);

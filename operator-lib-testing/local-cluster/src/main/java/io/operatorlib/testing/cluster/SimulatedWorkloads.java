@@ -24,7 +24,7 @@ public final class SimulatedWorkloads {
 
     /** Starts the controllers in a cluster. Call it once in each run. */
     public static void addTo(SimCluster cluster) {
-        addTo(cluster, pod -> false);
+        addTo(cluster, _ -> false);
     }
 
     /**

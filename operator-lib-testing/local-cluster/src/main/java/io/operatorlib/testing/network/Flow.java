@@ -82,7 +82,7 @@ final class Flow {
     private int read(SocketChannel sender) {
         try {
             return sender.read(scratch.clear());
-        } catch (IOException e) {
+        } catch (IOException _) {
             broken = true;
             return -1;
         }
@@ -128,7 +128,7 @@ final class Flow {
             waiting -= receiver.write(bytes);
             blocked = bytes.hasRemaining();
             return !blocked;
-        } catch (IOException e) {
+        } catch (IOException _) {
             discard(); // the receiver is gone; the flow in the other direction reports that
             return false;
         }
@@ -137,7 +137,7 @@ final class Flow {
     private void shutDown(SocketChannel receiver) {
         try {
             receiver.shutdownOutput();
-        } catch (IOException e) {
+        } catch (IOException _) {
             discard();
         }
     }

@@ -300,13 +300,13 @@ public final class TcpProxy implements AutoCloseable {
             synchronized (this) {
                 routes.forEach(TcpProxy::close);
                 routes.clear();
-                reset(any -> true);
+                reset(_ -> true);
                 selector.close();
             }
             loop.join(STOP_TIMEOUT);
         } catch (IOException e) {
             throw new UncheckedIOException("a selector cannot be closed", e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -67,7 +67,7 @@ class LocalClusterEndIT {
     private static String environment(Path process) {
         try {
             return Files.readString(process.resolve("environ"), StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return ""; // it has ended, or belongs to somebody else
         }
     }

@@ -70,7 +70,7 @@ class OperatorProcessIT {
             return Optional.of(HttpClient.newHttpClient()
                     .send(request, HttpResponse.BodyHandlers.discarding())
                     .statusCode());
-        } catch (ConnectException e) {
+        } catch (ConnectException _) {
             return Optional.empty();
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);

@@ -131,7 +131,7 @@ class SandboxOperatorTest {
 
     private static ChaosScenario<SimCluster> scenario(Release release) {
         return ChaosScenario.ofOperator("sandbox", () -> operator(release))
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(
                         cluster,
                         pod -> "broken".equals(pod.getContainers().get(0).getImage())))
                 .given(SANDBOX, "shop", new SandboxSpec(true))
@@ -176,14 +176,14 @@ class SandboxOperatorTest {
     @Test
     void aStageThatReturnsWhileItsNamespaceTerminatesGetsANewOneAndLacksNoPermission() {
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, ports -> operator(Release.FIRST));
+            var cluster = SimCluster.running(sim, _ -> operator(Release.FIRST));
             SimulatedWorkloads.addTo(cluster);
             cluster.create(SANDBOX, "shop", new SandboxSpec(true));
             sim.eventually(SOON, "it runs", () -> isReady(cluster));
 
-            cluster.edit(SANDBOX, "shop", spec -> new SandboxSpec(false));
+            cluster.edit(SANDBOX, "shop", _ -> new SandboxSpec(false));
             sim.eventually(SOON, "it is emptied", () -> !isReady(cluster));
-            cluster.edit(SANDBOX, "shop", spec -> new SandboxSpec(true));
+            cluster.edit(SANDBOX, "shop", _ -> new SandboxSpec(true));
 
             sim.eventually(SOON, "it runs again", () -> isReady(cluster));
             assertThat(cluster.mutationsByOperator())

@@ -50,7 +50,7 @@ final class ScriptedRuntime implements ContainerRuntime {
 
     /** Nobody answers at a port any more, or again. */
     void port(int number, boolean open) {
-        var unused = open ? closedPorts.remove(number) : closedPorts.add(number);
+        var _ = open ? closedPorts.remove(number) : closedPorts.add(number);
     }
 
     void hasImage(String name) {

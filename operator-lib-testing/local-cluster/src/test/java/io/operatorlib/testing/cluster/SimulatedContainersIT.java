@@ -109,7 +109,7 @@ class SimulatedContainersIT {
             mixed.await(
                     V1Pod.class,
                     "both",
-                    pod -> mixed.log("both", "container=real").contains("hello"));
+                    _ -> mixed.log("both", "container=real").contains("hello"));
             assertThat(mixed.log("both", "container=exporter")).isEmpty();
         }
     }

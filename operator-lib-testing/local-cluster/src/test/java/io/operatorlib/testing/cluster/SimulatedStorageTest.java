@@ -67,7 +67,7 @@ class SimulatedStorageTest {
                                 .map(claim -> Json.text(claim, "status", "phase"))
                                 .equals(cluster.get(DISK)
                                         .filter(disk -> Json.flag(disk, "spec", "wanted"))
-                                        .map(disk -> "Bound")));
+                                        .map(_ -> "Bound")));
     }
 
     @Test
@@ -79,7 +79,7 @@ class SimulatedStorageTest {
     @Slow
     @ChaosTest(seeds = 2, minutes = 5)
     void claimsAreBoundAndReleased(Chaos chaos) {
-        var scenario = scenario().setup((sim, cluster, choice) -> SimulatedStorage.addTo(cluster));
+        var scenario = scenario().setup((_, cluster, _) -> SimulatedStorage.addTo(cluster));
         assertThat(chaos.every(5).crashPoints(scenario).orThrow().runs()).isPositive();
         assertThat(chaos.withFreshStarts().play(scenario).seeds()).isPositive();
     }

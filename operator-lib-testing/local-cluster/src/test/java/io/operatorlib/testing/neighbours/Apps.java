@@ -60,7 +60,7 @@ final class Apps {
     }
 
     static ChaosScenario<SimCluster> withWorkloads(ChaosScenario<SimCluster> scenario) {
-        return scenario.setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster));
+        return scenario.setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster));
     }
 
     static Operator operator(Controller<Spec, Status> controller) {

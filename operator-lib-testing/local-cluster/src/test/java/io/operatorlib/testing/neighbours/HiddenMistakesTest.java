@@ -87,7 +87,7 @@ class HiddenMistakesTest {
                         .cleanup(FINALIZER, seen -> Apps.reported(seen).run(new Account(false)))
                 : Apps.controller();
         broker.cluster.operator(ports -> Apps.operator(controller
-                        .handles(Account.class, (account, seen, context) -> {
+                        .handles(Account.class, (account, _, _) -> {
                             if (viaPorts) {
                                 ports.effect(
                                         account.exists ? "broker put web" : "broker delete web",
@@ -165,10 +165,10 @@ class HiddenMistakesTest {
                     .polls(
                             String.class,
                             Duration.ofMinutes(1),
-                            seen -> ports.call("broker get", () -> String.valueOf(owner.get())))
+                            _ -> ports.call("broker get", () -> String.valueOf(owner.get())))
                     .handles(
                             Account.class,
-                            (account, seen, context) -> ports.effect(
+                            (_, seen, _) -> ports.effect(
                                     "broker put orders",
                                     () -> owner.getAndSet(seen.meta().uid()),
                                     () -> new UncheckedIOException(new IOException("no reply"))))
@@ -207,7 +207,7 @@ class HiddenMistakesTest {
     }
 
     private static ChaosScenario<SimCluster> copiesPasswordTo(String place) {
-        return withSecrets(ports -> seen -> {
+        return withSecrets(_ -> seen -> {
             var plan = Apps.reported(seen).generate(login(seen));
             return password(seen)
                     .map(value -> switch (place) {
@@ -335,7 +335,7 @@ class HiddenMistakesTest {
                                 .owns(V1Deployment.class)
                                 .handles(
                                         DeletePods.class,
-                                        (action, seen, context) -> ports.kubeApi()
+                                        (_, _, _) -> ports.kubeApi()
                                                 .send(ApiRequest.of(ApiRequest.Method.DELETE, CORE + "pods"))
                                                 .close())
                                 .reconcile(seen -> reconfigure(seen, restart))))

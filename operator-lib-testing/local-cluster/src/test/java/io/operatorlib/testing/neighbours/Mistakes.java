@@ -82,7 +82,7 @@ final class Mistakes {
     private static ChaosScenario<SimCluster> prunesByLabel(boolean repaired) {
         return Apps.scenario(
                 "prunes by label",
-                ports -> Apps.controller()
+                _ -> Apps.controller()
                         .watches(
                                 Selection.of(V1ConfigMap.class).withLabel("managed-by", "apps"),
                                 (app, map) -> app.meta()
@@ -100,7 +100,7 @@ final class Mistakes {
     private static ChaosScenario<SimCluster> prunesByPrefix(boolean repaired) {
         return Apps.scenario(
                 "prunes by prefix",
-                ports -> Apps.controller()
+                _ -> Apps.controller()
                         .watches(
                                 V1ConfigMap.class,
                                 (app, map) -> Objects.requireNonNull(
@@ -116,7 +116,7 @@ final class Mistakes {
     private static ChaosScenario<SimCluster> assumesShortNames(boolean repaired) {
         return Apps.scenario(
                 "assumes short names",
-                ports -> Apps.controller().reconcile(seen -> {
+                _ -> Apps.controller().reconcile(seen -> {
                     String commonName = (repaired ? "app" : seen.meta().name()) + "."
                             + seen.meta().namespace() + ".svc";
                     if (commonName.length() > 64) {
@@ -132,7 +132,7 @@ final class Mistakes {
     private static ChaosScenario<SimCluster> removesUnknownKeys(boolean repaired) {
         return Apps.scenario(
                 "removes unknown keys",
-                ports -> Apps.controller().reconcile(seen -> {
+                _ -> Apps.controller().reconcile(seen -> {
                     var plan = Apps.withSettings(seen);
                     for (var map : repaired ? List.<V1ConfigMap>of() : seen.owned(V1ConfigMap.class)) {
                         var unknown = new TreeMap<String, @Nullable String>();
@@ -148,7 +148,7 @@ final class Mistakes {
     private static ChaosScenario<SimCluster> upgradesTheFirstContainer(boolean repaired) {
         return Apps.scenario(
                 "upgrades the first container",
-                ports -> Controller.of(Apps.KIND).owns(V1Pod.class).reconcile(seen -> {
+                _ -> Controller.of(Apps.KIND).owns(V1Pod.class).reconcile(seen -> {
                     var pod = seen.owned(V1Pod.class).stream().findFirst();
                     if (pod.isEmpty()) {
                         return Apps.reported(seen)
@@ -167,7 +167,7 @@ final class Mistakes {
 
     /** Goes on without its ConfigMap after some failures, and reports that all is well. */
     private static ChaosScenario<SimCluster> givesUp(boolean repaired) {
-        return Apps.scenario("gives up", ports -> {
+        return Apps.scenario("gives up", _ -> {
             var hopeless = new HashSet<String>();
             return Apps.controller().reconcile(seen -> {
                 if (!repaired && seen.lastOutcome() instanceof Outcome.Failed failed && failed.times() >= 2) {
@@ -182,7 +182,7 @@ final class Mistakes {
     private static ChaosScenario<SimCluster> forgetsTheOwner(boolean repaired) {
         return Apps.scenario(
                 "forgets the owner",
-                ports -> Apps.controller()
+                _ -> Apps.controller()
                         .reconcile(seen -> repaired
                                 ? Apps.withSettings(seen)
                                 : Apps.reported(seen)
@@ -196,7 +196,7 @@ final class Mistakes {
     private static ChaosScenario<SimCluster> generatesThePasswordAgain(boolean repaired) {
         return Apps.scenario(
                 "generates the password again",
-                ports -> Controller.of(Apps.KIND).owns(V1Secret.class).reconcile(seen -> {
+                _ -> Controller.of(Apps.KIND).owns(V1Secret.class).reconcile(seen -> {
                     if (!seen.owned(V1Secret.class).isEmpty()) {
                         return Apps.reported(seen);
                     }
@@ -248,7 +248,7 @@ final class Mistakes {
                             .forEach(owner -> owners.add(Json.text(owner, "uid")));
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -67,7 +67,7 @@ class MistakesTest {
                                 "took the sidecar for its own container: it wrote the image",
                                 Apps.scenario(
                                         "passes on the first image",
-                                        ports -> Apps.controller()
+                                        _ -> Apps.controller()
                                                 .owns(V1Deployment.class)
                                                 .reconcile(MistakesTest::passesOnTheFirstImage))),
                         Arguments.of(
@@ -75,15 +75,15 @@ class MistakesTest {
                                 "does not come to rest",
                                 Apps.scenario(
                                         "shares a ConfigMap",
-                                        ports -> Apps.controller()
-                                                .referencesLocal(V1ConfigMap.class, app -> Set.of("current"))
+                                        _ -> Apps.controller()
+                                                .referencesLocal(V1ConfigMap.class, _ -> Set.of("current"))
                                                 .reconcile(MistakesTest::takesTheSharedMap))),
                         Arguments.of(
                                 Neighbour.GARBAGE_COLLECTOR,
                                 "the deletion of [apps.zoo.operatorlib.io default/web] ends",
                                 Apps.scenario(
                                         "needs its child to clean up",
-                                        ports -> Apps.controller()
+                                        _ -> Apps.controller()
                                                 .reconcile(Apps::withSettings)
                                                 .cleanup(FINALIZER, MistakesTest::needsItsChildToCleanUp))),
                         Arguments.of(
@@ -95,7 +95,7 @@ class MistakesTest {
                                 "the operator wrote configmaps default/web-settings 100 times within",
                                 Apps.scenario(
                                         "replaces a child that has other keys",
-                                        ports -> Apps.controller()
+                                        _ -> Apps.controller()
                                                 .reconcile(seen -> seen.owned(V1ConfigMap.class).stream()
                                                         .filter(map ->
                                                                 map.getData().size() > 1)

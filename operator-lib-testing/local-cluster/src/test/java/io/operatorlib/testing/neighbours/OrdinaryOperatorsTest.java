@@ -61,7 +61,7 @@ class OrdinaryOperatorsTest {
                 List.of(
                         Apps.scenario(
                                 "names its Secret in the spec",
-                                ports -> Controller.of(Apps.KIND)
+                                _ -> Controller.of(Apps.KIND)
                                         .owns(V1Secret.class)
                                         .reconcile(seen -> Apps.reported(seen)
                                                 .apply(new V1Secret()
@@ -74,13 +74,13 @@ class OrdinaryOperatorsTest {
                                                                         .getBytes(StandardCharsets.UTF_8))))),
                         Apps.withWorkloads(Apps.scenario(
                                 "runs a Deployment and a Job",
-                                ports -> Controller.of(Apps.KIND)
+                                _ -> Controller.of(Apps.KIND)
                                         .owns(V1Deployment.class)
                                         .owns(V1Job.class)
                                         .reconcile(OrdinaryOperatorsTest::migrates))),
                         Apps.withWorkloads(Apps.scenario(
                                 "runs a StatefulSet",
-                                ports -> Controller.of(Apps.KIND)
+                                _ -> Controller.of(Apps.KIND)
                                         .owns(V1StatefulSet.class)
                                         .owns(V1Service.class)
                                         .reconcile(OrdinaryOperatorsTest::runsAStatefulSet))),
@@ -88,7 +88,7 @@ class OrdinaryOperatorsTest {
                                 .withoutNeighbour(Neighbour.NEW_UID, "it cannot find an orphan with a random name"),
                         Apps.scenario(
                                 "publishes to another namespace",
-                                ports -> Apps.controller()
+                                _ -> Apps.controller()
                                         .reconcile(seen -> Apps.reported(seen)
                                                 .apply(Apps.settings(
                                                         seen,
@@ -103,7 +103,7 @@ class OrdinaryOperatorsTest {
     void theTableMarksARunThatPassedOnlyByACondition() {
         var scenario = Apps.scenario(
                 "creates its Secret",
-                ports -> Controller.of(Apps.KIND)
+                _ -> Controller.of(Apps.KIND)
                         .owns(V1Secret.class)
                         .reconcile(seen -> seen.owned(V1Secret.class).isEmpty()
                                 ? Apps.reported(seen).create(new V1Secret().metadata(seen.childMeta("login")))
@@ -121,7 +121,7 @@ class OrdinaryOperatorsTest {
     void aRecreatedResourceDoesNotInheritWhatTheOperatorRemembered() {
         var scenario = Apps.scenario(
                 "generates its Secret",
-                ports -> Controller.of(Apps.KIND)
+                _ -> Controller.of(Apps.KIND)
                         .owns(V1Secret.class)
                         .reconcile(seen -> Apps.reported(seen)
                                 .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
@@ -136,7 +136,7 @@ class OrdinaryOperatorsTest {
     void aNameOf63CharactersIsTooLongForACronJob() {
         var scenario = Apps.scenario(
                 "applies a CronJob",
-                ports -> Controller.of(Apps.KIND).owns(V1CronJob.class).reconcile(seen -> {
+                _ -> Controller.of(Apps.KIND).owns(V1CronJob.class).reconcile(seen -> {
                     var pod = new V1PodTemplateSpec()
                             .spec(Apps.template(seen).getSpec().restartPolicy("Never"));
                     var job = new V1JobTemplateSpec().spec(new V1JobSpec().template(pod));
@@ -154,7 +154,7 @@ class OrdinaryOperatorsTest {
     void aRetainedPasswordMayStayOnlyBesideAClaim() {
         Function<Boolean, ChaosScenario<SimCluster>> retaining = withClaim -> Apps.scenario(
                 "retains its Secret",
-                ports -> Controller.of(Apps.KIND)
+                _ -> Controller.of(Apps.KIND)
                         .owns(V1Secret.class)
                         .owns(V1PersistentVolumeClaim.class)
                         .reconcile(seen -> {
@@ -183,7 +183,7 @@ class OrdinaryOperatorsTest {
     static ChaosScenario<SimCluster> createsAChildWithARandomName() {
         return Apps.replicated(
                 "creates a child with a random name",
-                ports -> Controller.of(Apps.KIND)
+                _ -> Controller.of(Apps.KIND)
                         .owns(V1Secret.class)
                         .reconcile(seen -> seen.owned(V1Secret.class).isEmpty()
                                 ? Apps.reported(seen)
@@ -228,7 +228,7 @@ class OrdinaryOperatorsTest {
     private static ChaosScenario<SimCluster> stampsItsDeployment() {
         var scenario = Apps.scenario(
                 "stamps its Deployment",
-                ports -> Controller.of(Apps.KIND).owns(V1Deployment.class).reconcile(seen -> {
+                _ -> Controller.of(Apps.KIND).owns(V1Deployment.class).reconcile(seen -> {
                     var template = Apps.template(seen);
                     template.getMetadata().putAnnotationsItem("example.com/stamp", Long.toHexString(seen.nonce()));
                     return Apps.reported(seen).apply(Apps.deployment(seen, template));
@@ -247,7 +247,7 @@ class OrdinaryOperatorsTest {
                         "sets a readiness gate",
                         ports -> Operator.named("gates")
                                 .controller(Controller.of(pods)
-                                        .reconcile(seen -> Plan.<V1PodStatus>withoutStatus()
+                                        .reconcile(_ -> Plan.<V1PodStatus>withoutStatus()
                                                 .condition(Condition.of(
                                                         "Registered", true, "Registered", "in the load balancer"))))
                                 .start(ports.environment()))
@@ -268,7 +268,7 @@ class OrdinaryOperatorsTest {
                 "has two kinds",
                 ports -> Apps.operator(Apps.controller().reconcile(Apps::withSettings))
                         .crd(Crd.hub(notes))
-                        .controller(Controller.of(notes).reconcile(seen -> Plan.of(new Status("none"))))
+                        .controller(Controller.of(notes).reconcile(_ -> Plan.of(new Status("none"))))
                         .start(ports.environment())));
         var report = Chaos.of(1).into(folder).neighbours(Apps.beside(Neighbour.UNRELATED_OBJECTS, scenario));
         assertThat(report.times()).containsKey("UNRELATED_OBJECTS");

@@ -66,11 +66,11 @@ final class Stores {
                                         .looksUp(
                                                 V1ConfigMap.class,
                                                 seen -> Set.of(seen.meta().name() + "-settings"))
-                                        .handles(Register.class, (action, seen, context) -> {})
+                                        .handles(Register.class, (_, _, _) -> {})
                                         .reconcile(atEachStart.get()))
                                 .options(options)
                                 .start(ports.environment()))
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(KIND, "books", new Spec("store:1", true, "sale"))
                 .edit("upgrade", KIND, "books", spec -> new Spec("store:2", spec.search(), spec.banner()))
                 .quietFor(Duration.ofMinutes(1))

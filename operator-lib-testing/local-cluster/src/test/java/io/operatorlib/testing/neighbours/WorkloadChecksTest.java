@@ -77,7 +77,7 @@ class WorkloadChecksTest {
                         .containerPort(80))
                 .addEnvItem(new V1EnvVar().name("LEVEL").valueFrom(new V1EnvVarSource().configMapKeyRef(level)));
         List<V1Secret> secrets = seen.watched(V1Secret.class);
-        secrets.forEach(secret -> container.addEnvItem(Pods.envFromSecret("TOKEN", "sink", "token")));
+        secrets.forEach(_ -> container.addEnvItem(Pods.envFromSecret("TOKEN", "sink", "token")));
         var template = new V1PodTemplateSpec()
                 .metadata(new V1ObjectMeta()
                         .labels(labels)
@@ -116,7 +116,7 @@ class WorkloadChecksTest {
         var scenario = ChaosScenario.ofOperator(
                         "agent",
                         () -> Operator.named("agents").crd(Crd.hub(AGENT)).controller(controller))
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given("""
                         apiVersion: v1
                         kind: Secret

@@ -77,7 +77,7 @@ final class Listener implements AutoCloseable {
         socket.setSoTimeout(200);
         try {
             return socket.getInputStream().read() == Integer.MIN_VALUE;
-        } catch (SocketTimeoutException e) {
+        } catch (SocketTimeoutException _) {
             return true;
         } finally {
             socket.setSoTimeout(PATIENCE_SECONDS * 1000);
@@ -88,9 +88,9 @@ final class Listener implements AutoCloseable {
     static boolean ends(Socket socket) throws IOException {
         try {
             return socket.getInputStream().read() < 0;
-        } catch (SocketTimeoutException e) {
+        } catch (SocketTimeoutException _) {
             return false;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return true;
         }
     }

@@ -80,9 +80,9 @@ class AcceptedNamesTest {
                 .reconcile(seen -> reconcile(seen, child));
         return ChaosScenario.ofOperator(
                         "app", () -> Operator.named("apps").crd(crd).controller(controller))
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(APP, "a", new Spec(false))
-                .edit("extra", APP, "a", spec -> new Spec(true));
+                .edit("extra", APP, "a", _ -> new Spec(true));
     }
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ class CheckCasesTest {
 
     private static ChaosScenario<SimCluster> withWorkloads(Controller<Spec, Status> controller) {
         return scenario(sim -> {
-            var cluster = SimCluster.running(sim, ports -> Shops.operator(controller));
+            var cluster = SimCluster.running(sim, _ -> Shops.operator(controller));
             SimulatedWorkloads.addTo(cluster);
             return cluster;
         });
@@ -78,10 +78,10 @@ class CheckCasesTest {
                 .polls(
                         Entry.class,
                         Duration.ofMinutes(5),
-                        seen -> ports.call("get a", () -> new Entry(entries.contains("a"))))
-                .handles(Publish.class, (action, seen, context) -> {
+                        _ -> ports.call("get a", () -> new Entry(entries.contains("a"))))
+                .handles(Publish.class, (action, seen, _) -> {
                     try {
-                        var unused = ports.effect(
+                        var _ = ports.effect(
                                 action.toString(),
                                 () -> action.on() ? entries.add("a") : entries.remove("a"),
                                 () -> new UncheckedIOException(new IOException("no reply")));
@@ -91,15 +91,13 @@ class CheckCasesTest {
                         }
                     }
                 })
-                .cleanup(
-                        "example.com/entry",
-                        seen -> Plan.<Status>withoutStatus().run(new Publish(false)))
+                .cleanup("example.com/entry", _ -> Plan.<Status>withoutStatus().run(new Publish(false)))
                 .reconcile(seen -> {
                     var plan = Plan.of(new Status(true));
                     return seen.externalState(Entry.class)
                             .known()
                             .filter(entry -> entry.exists() != seen.spec().debug())
-                            .map(any -> plan.run(new Publish(seen.spec().debug())))
+                            .map(_ -> plan.run(new Publish(seen.spec().debug())))
                             .orElse(plan);
                 });
     }
@@ -109,7 +107,7 @@ class CheckCasesTest {
                     var entries = new HashSet<String>();
                     return SimCluster.running(sim, ports -> Shops.operator(publisher(ports, entries, givesUp)));
                 })
-                .edit("withdraw", SHOP, "a", spec -> new Spec("1", false));
+                .edit("withdraw", SHOP, "a", _ -> new Spec("1", false));
     }
 
     @Test
@@ -128,12 +126,12 @@ class CheckCasesTest {
                         Entry.class,
                         Duration.ofMinutes(1),
                         Duration.ofSeconds(10),
-                        (seen, pods) -> new Entry(pods.exec(ask).stdout().equals("yes")))
+                        (_, pods) -> new Entry(pods.exec(ask).stdout().equals("yes")))
                 .reconcile(seen -> {
                     var plan = Plan.of(new Status(true));
                     if (seen.externalState(Entry.class).known().isEmpty()) {
                         return seen.owned(V1ConfigMap.class, "a-client")
-                                .filter(any -> unknownIsAbsent)
+                                .filter(_ -> unknownIsAbsent)
                                 .map(plan::delete)
                                 .orElse(plan);
                     }
@@ -141,11 +139,11 @@ class CheckCasesTest {
                 });
         return scenario(sim -> SimCluster.running(
                         sim,
-                        ports -> Shops.operator(controller)
+                        _ -> Shops.operator(controller)
                                 .options(ControllerOptions.of(SHOP).podClientMay("exec"))))
-                .setup((sim, cluster, choice) -> {
+                .setup((_, cluster, _) -> {
                     SimulatedWorkloads.addTo(cluster);
-                    cluster.onExec((pod, command) -> Optional.of(new CommandResult(0, "yes", "")));
+                    cluster.onExec((_, _) -> Optional.of(new CommandResult(0, "yes", "")));
                 })
                 .given(
                         "{apiVersion: v1, kind: Pod, metadata: {name: store}, spec: {containers: [{name: store, image: store}]}}");
@@ -197,7 +195,7 @@ class CheckCasesTest {
 
     @Test
     void theWorkloadsOfAFixtureRunDaemonSets() {
-        var scenario = withWorkloads(Controller.of(SHOP).reconcile(seen -> Plan.of(new Status(true))))
+        var scenario = withWorkloads(Controller.of(SHOP).reconcile(_ -> Plan.of(new Status(true))))
                 .given("""
                         apiVersion: apps/v1
                         kind: DaemonSet
@@ -257,9 +255,9 @@ class CheckCasesTest {
             return Plan.of(new Status(true)).apply(Rollout.of(seen, job).oncePer("once"));
         }));
 
-        Shops.run("freshStarts", scenario.edit("quiet", SHOP, "a", spec -> new Spec("1", false)));
+        Shops.run("freshStarts", scenario.edit("quiet", SHOP, "a", _ -> new Spec("1", false)));
         assertThatThrownBy(() ->
-                        Shops.run("freshStarts", scenario.edit("upgrade", SHOP, "a", spec -> new Spec("2", true))))
+                        Shops.run("freshStarts", scenario.edit("upgrade", SHOP, "a", _ -> new Spec("2", true))))
                 .hasMessageContaining("containers[0].image");
     }
 
@@ -286,6 +284,6 @@ class CheckCasesTest {
                     .apply(set);
         }));
 
-        Shops.run("freshStarts", scenario.edit("grow", SHOP, "a", spec -> new Spec("2", false)));
+        Shops.run("freshStarts", scenario.edit("grow", SHOP, "a", _ -> new Spec("2", false)));
     }
 }

@@ -57,7 +57,7 @@ class CorrectShapesTest {
 
     private static ChaosScenario<SimCluster> scenario(Function<Sim, Function<SimPorts, Operator>> operators) {
         return ChaosScenario.ofFixture("app", sim -> SimCluster.running(sim, operators.apply(sim)), cluster -> cluster)
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given("{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: x}}")
                 .given(APP, "a", new Spec("login"))
                 .eventually(
@@ -92,7 +92,7 @@ class CorrectShapesTest {
 
     @Test
     void anotherJobWithTheSameContainerIsNoRetry() throws Throwable {
-        var scenario = scenario(sim -> ports -> runTwoJobs()).given(APP, "b", new Spec("login"));
+        var scenario = scenario(_ -> _ -> runTwoJobs()).given(APP, "b", new Spec("login"));
 
         Shops.run("failedJobs", scenario);
     }
@@ -104,7 +104,7 @@ class CorrectShapesTest {
             return Plan.of(new Status(job.complete())).applyAndWait(job);
         });
 
-        Shops.run("failedJobs", scenario(sim -> ports -> operator(controller).options(PLAIN)));
+        Shops.run("failedJobs", scenario(_ -> _ -> operator(controller).options(PLAIN)));
     }
 
     @ParameterizedTest
@@ -117,7 +117,7 @@ class CorrectShapesTest {
                                             APP, "example.com/broker", meta -> "east/" + meta.key())
                                     .credentials(app -> app.spec().secret())
                                     .kind(QUEUE, queues.client(ports))
-                                    .keptIf(app -> false))
+                                    .keptIf(_ -> false))
                             .reconcile(seen -> Plan.of(
                                             new Status(QUEUE.find(seen, "in").isPresent()))
                                     .apply(QUEUE, "in", new Queue(1))))
@@ -134,17 +134,17 @@ class CorrectShapesTest {
                         .condition(Condition.of(
                                 "Authenticated", !seen.watched(V1Secret.class).isEmpty(), "Checked", "")));
 
-        Shops.run("missingReferences", scenario(sim -> ports -> operator(controller)));
+        Shops.run("missingReferences", scenario(_ -> _ -> operator(controller)));
     }
 
     @Test
     void anActionThatOnlyAsksAgainRepeatsNoWork() throws Throwable {
-        Shops.run("lostStatus", scenario(sim -> {
+        Shops.run("lostStatus", scenario(_ -> {
             var seeded = new HashSet<String>();
             return ports -> operator(Controller.of(APP)
-                    .handles(Seed.class, (action, seen, context) -> {
+                    .handles(Seed.class, (_, _, _) -> {
                         if (!ports.call("ask", () -> seeded.contains("a"))) {
-                            var unused = ports.effect(
+                            var _ = ports.effect(
                                     "seed", () -> seeded.add("a"), () -> new UncheckedIOException(new IOException()));
                         }
                     })

@@ -76,7 +76,7 @@ final class Forums {
     private static SimCluster start(Sim sim, Bug bug) {
         var cluster = SimCluster.running(sim, ports -> operator(ports, bug));
         SimulatedWorkloads.addTo(cluster);
-        cluster.onExec((pod, command) -> Optional.of(new CommandResult(0, "", "")));
+        cluster.onExec((_, _) -> Optional.of(new CommandResult(0, "", "")));
         return cluster;
     }
 
@@ -85,15 +85,14 @@ final class Forums {
                 .owns(V1Job.class)
                 .owns(V1Pod.class)
                 .referencesLocal(V1Secret.class, forum -> Set.of(forum.spec().secret()))
-                .handles(Register.class, (action, seen, context) -> {
-                    var unused =
-                            ports.effect("register", () -> true, () -> new UncheckedIOException(new IOException()));
+                .handles(Register.class, (_, _, _) -> {
+                    var _ = ports.effect("register", () -> true, () -> new UncheckedIOException(new IOException()));
                 })
-                .handles(Greet.class, (action, seen, context) -> {})
-                .handles(Seed.class, (action, seen, context) -> {
+                .handles(Greet.class, (_, _, _) -> {})
+                .handles(Seed.class, (_, seen, context) -> {
                     var pod =
                             new ResourceKey(seen.meta().namespace(), seen.meta().name() + "-server");
-                    var unused = context.pods().exec(PodCommand.of(pod, "server", "seed"));
+                    var _ = context.pods().exec(PodCommand.of(pod, "server", "seed"));
                 })
                 .reconcile(seen -> reconcile(seen, bug));
         return Operator.named("forums")

@@ -42,7 +42,7 @@ class ReportsTest {
                 .owns(V1ConfigMap.class)
                 .reconcile(reconciler);
         return ChaosScenario.ofOperator("shop", () -> Shops.operator(controller))
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(SHOP, "a", new Spec("1", false))
                 .eventually("the shop is ready", cluster -> cluster.isReady(SHOP, "a"));
     }

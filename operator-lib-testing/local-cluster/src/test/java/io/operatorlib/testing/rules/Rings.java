@@ -126,11 +126,11 @@ final class Rings {
         var controller = Controller.of(CACHE)
                 .owns(V1StatefulSet.class)
                 .owns(V1Service.class)
-                .referencesLocal(V1Secret.class, any -> bug == Bug.CERTIFICATE_NOT_WATCHED ? Set.of() : Set.of("tls"))
+                .referencesLocal(V1Secret.class, _ -> bug == Bug.CERTIFICATE_NOT_WATCHED ? Set.of() : Set.of("tls"))
                 .polls(
                         Ring.class,
                         POLL,
-                        any -> ports.call(
+                        _ -> ports.call(
                                 "get ring",
                                 () -> new Ring(
                                         List.copyOf(members),
@@ -138,10 +138,10 @@ final class Rings {
                                                 .filter(answers)
                                                 .boxed()
                                                 .toList())))
-                .handles(Join.class, (join, seen, context) -> change(join, () -> members.add(join.member())))
-                .handles(Drain.class, (drain, seen, context) -> drain(drain))
-                .handles(Dissolve.class, (all, seen, context) -> change(all, () -> members.removeIf(any -> true)))
-                .handles(Reload.class, (reload, seen, context) -> change(reload, () -> true))
+                .handles(Join.class, (join, _, _) -> change(join, () -> members.add(join.member())))
+                .handles(Drain.class, (drain, _, _) -> drain(drain))
+                .handles(Dissolve.class, (all, _, _) -> change(all, () -> members.removeIf(_ -> true)))
+                .handles(Reload.class, (reload, _, _) -> change(reload, () -> true))
                 .cleanup("example.com/ring", this::cleanUp)
                 .reconcile(this::reconcile);
         return Operator.named("caches")
@@ -158,7 +158,7 @@ final class Rings {
     }
 
     private void change(ExternalAction action, Supplier<Boolean> body) {
-        var unused = ports.effect(action.toString(), body, () -> new UncheckedIOException(new IOException("no reply")));
+        var _ = ports.effect(action.toString(), body, () -> new UncheckedIOException(new IOException("no reply")));
     }
 
     private Plan<Status> cleanUp(Observed<Spec, Status> seen) {
@@ -172,7 +172,7 @@ final class Rings {
             return false;
         }
         return waitingSince
-                .computeIfAbsent(what, any -> seen.now())
+                .computeIfAbsent(what, _ -> seen.now())
                 .plus(bug == Bug.READY_BEFORE_UPGRADE ? POLL.multipliedBy(2) : PATIENCE)
                 .isBefore(seen.now());
     }

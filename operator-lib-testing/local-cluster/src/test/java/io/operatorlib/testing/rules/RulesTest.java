@@ -96,7 +96,7 @@ class RulesTest {
                         "board",
                         () -> Operator.named("boards")
                                 .crd(Crd.hub(kind))
-                                .controller(Controller.of(kind).reconcile(any -> Plan.of(new Shops.Status(true)))))
+                                .controller(Controller.of(kind).reconcile(_ -> Plan.of(new Shops.Status(true)))))
                 .given(kind, "bare", new Board(Map.of()))
                 .given(kind, "full", new Board(Map.of("title", "news")))
                 .eventually(
@@ -141,7 +141,7 @@ class RulesTest {
                 .reconcile(seen -> Plan.of(new Shops.Status(true))
                         .condition(Condition.ready(!seen.spec().debug(), "Checked", "")));
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, ports -> Shops.operator(controller));
+            var cluster = SimCluster.running(sim, _ -> Shops.operator(controller));
             cluster.create(Shops.SHOP, "a", new Shops.Spec("1", false));
             cluster.create(Shops.SHOP, "unready", new Shops.Spec("1", true));
             sim.pass(Duration.ofMinutes(1));
@@ -149,7 +149,7 @@ class RulesTest {
                     .containsExactly("a");
 
             sim.crash(Duration.ofHours(1));
-            cluster.edit(Shops.SHOP, "a", spec -> new Shops.Spec("2", false));
+            cluster.edit(Shops.SHOP, "a", _ -> new Shops.Spec("2", false));
 
             assertThat(cluster.isReady(Shops.SHOP, "a")).isFalse();
         }

@@ -83,10 +83,10 @@ final class Shops {
                 .owns(V1Deployment.class)
                 .owns(V1Ingress.class)
                 .owns(V1PodDisruptionBudget.class)
-                .handles(Announce.class, (action, seen, context) -> {})
+                .handles(Announce.class, (_, _, _) -> {})
                 .reconcile(seen -> reconcile(seen, bug));
         return ChaosScenario.ofOperator("shop", () -> operator(controller))
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(SHOP, "a", new Spec("1", false))
                 .eventually("the shop is ready", cluster -> cluster.isReady(SHOP, "a"));
     }

@@ -102,7 +102,7 @@ class TwoKindsTest {
     private static Controller<ServerSpec, Status> servers(Bug bug) {
         return Controller.of(SERVER)
                 .owns(V1Deployment.class)
-                .handles(ReleasePods.class, (action, seen, context) -> {
+                .handles(ReleasePods.class, (_, seen, context) -> {
                     var pods = Selection.of(V1Pod.class)
                             .withLabel("server", seen.meta().name());
                     String namespace = bug == Bug.LABELS_PODS_OF_ALL_NAMESPACES
@@ -112,8 +112,7 @@ class TwoKindsTest {
                         context.client().patch(pod, Map.of("metadata", Map.of("labels", Map.of("released", "true"))));
                     }
                 })
-                .cleanup(
-                        "example.com/pods", seen -> Plan.<Status>withoutStatus().run(new ReleasePods()))
+                .cleanup("example.com/pods", _ -> Plan.<Status>withoutStatus().run(new ReleasePods()))
                 .reconcile(seen -> {
                     var pod = new V1PodTemplateSpec()
                             .spec(new V1PodSpec()
@@ -132,15 +131,15 @@ class TwoKindsTest {
 
     private static Controller<UserSpec, Status> users(Admin admin, Bug bug) {
         return Controller.of(USER)
-                .referencesLocal(SERVER, user -> Set.of("a"))
-                .referencesLocal(V1Secret.class, user -> Set.of("login"))
-                .handles(PutUser.class, (action, seen, context) -> {
+                .referencesLocal(SERVER, _ -> Set.of("a"))
+                .referencesLocal(V1Secret.class, _ -> Set.of("login"))
+                .handles(PutUser.class, (_, seen, _) -> {
                     byte[] password =
                             seen.watched(V1Secret.class).get(0).getData().get("password");
                     admin.putUser(new Login(new String(password, StandardCharsets.UTF_8)));
                     admin.putQuota();
                 })
-                .handles(RemoveUser.class, (action, seen, context) -> {
+                .handles(RemoveUser.class, (_, _, _) -> {
                     if (!admin.removeUser() && bug == Bug.FAILS_FOR_REMOVED_USER) {
                         throw new IOException("not found");
                     }
@@ -185,11 +184,10 @@ class TwoKindsTest {
 
     private static ChaosScenario<SimCluster> scenario(Bug bug) {
         return ChaosScenario.ofFixture("servers", sim -> start(sim, bug), cluster -> cluster)
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given("{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: first}}")
                 .given(SERVER, "a", new ServerSpec())
-                .setup((sim, cluster, choice) ->
-                        sim.pass(Duration.ofSeconds(1))) // the operator sees those before the user
+                .setup((sim, _, _) -> sim.pass(Duration.ofSeconds(1))) // the operator sees those before the user
                 .given(USER, "ann", new UserSpec())
                 .eventually("the user is ready", cluster -> cluster.isReady(USER, "ann"));
     }
@@ -200,7 +198,7 @@ class TwoKindsTest {
             scenario =
                     other == Neighbour.SECOND_RESOURCE ? scenario : scenario.withoutNeighbour(other, "not tested here");
         }
-        var unused = Chaos.of(1).neighbours(scenario);
+        var _ = Chaos.of(1).neighbours(scenario);
     }
 
     @Test

@@ -55,7 +55,7 @@ class UnusualMembersTest {
                                 ports ->
                                         Operator.named("apps").crd(Crd.hub(APP)).controller(controller.apply(ports))),
                         cluster -> cluster)
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(APP, "a", new Spec(3, "1"));
     }
 
@@ -94,10 +94,10 @@ class UnusualMembersTest {
 
     private static Controller<Spec, Status> announceDeletion(Chat chat) {
         return Controller.of(APP)
-                .handles(Announce.class, (action, seen, context) -> {
+                .handles(Announce.class, (_, _, _) -> {
                     try {
                         chat.post();
-                    } catch (UncheckedIOException ignored) {
+                    } catch (UncheckedIOException _) {
                         // the message is a courtesy
                     }
                 })
@@ -112,12 +112,12 @@ class UnusualMembersTest {
                                                                 seen.meta().deletionTimestamp())
                                                         .plus(GRACE)),
                                         "the clients have left"))
-                .reconcile(seen -> Plan.of(new Status()));
+                .reconcile(_ -> Plan.of(new Status()));
     }
 
     @Test
     void theServersMayStopForAMigrationWhileOneIsUnready() throws Throwable {
-        var scenario = scenario(any -> Controller.of(APP)
+        var scenario = scenario(_ -> Controller.of(APP)
                         .owns(V1Job.class)
                         .owns(V1StatefulSet.class)
                         .reconcile(UnusualMembersTest::stopForMigration))
@@ -129,8 +129,8 @@ class UnusualMembersTest {
 
     @Test
     void theReportNamesTheClaimOfTheRemovedMemberIfTheOrdinalsStartAtOne() {
-        var scenario = scenario(any ->
-                        Controller.of(APP).owns(V1StatefulSet.class).reconcile(UnusualMembersTest::numberFromOne))
+        var scenario = scenario(
+                        _ -> Controller.of(APP).owns(V1StatefulSet.class).reconcile(UnusualMembersTest::numberFromOne))
                 .edit("shrink", APP, "a", spec -> new Spec(2, spec.version()))
                 .eventually("the app is ready", cluster -> cluster.isReady(APP, "a"));
 

@@ -54,9 +54,7 @@ class ClassArchiveIT {
                 Operator.named("notes")
                         .crd(Crd.hub(kind))
                         .controller(Controller.of(kind)
-                                .handles(
-                                        Publish.class,
-                                        (action, seen, context) -> Files.writeString(Path.of("published"), ""))
+                                .handles(Publish.class, (_, _, _) -> Files.writeString(Path.of("published"), ""))
                                 .reconcile(seen -> Plan.of(new LoadedByReconcile(seen.spec()).text())
                                         .run(new Publish())))
                         .httpPort(taken.getLocalPort())

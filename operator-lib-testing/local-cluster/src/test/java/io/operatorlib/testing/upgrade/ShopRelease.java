@@ -69,7 +69,7 @@ enum ShopRelease {
     ChaosScenario<SimCluster> scenario(String licence) {
         return ChaosScenario.ofOperator(
                         "shop", () -> this == DROPPED_FIELD ? operator(NarrowSpec.class) : operator(ShopSpec.class))
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given("""
                         apiVersion: v1
                         kind: Secret
@@ -98,7 +98,7 @@ enum ShopRelease {
                         .owns(V1ConfigMap.class)
                         .owns(V1Deployment.class)
                         .owns(V1Job.class)
-                        .referencesLocal(V1Secret.class, shop -> Set.of("licence"))
+                        .referencesLocal(V1Secret.class, _ -> Set.of("licence"))
                         .reconcile("shop", this::reconcile));
     }
 

@@ -104,7 +104,7 @@ class UpgradesTest {
                         "box",
                         () -> Operator.named("box")
                                 .crd(Crd.hub(hub).spoke(CrdVersion.of(spoke)))
-                                .controller(Controller.of(hub).reconcile(seen -> Plan.of(new OwnStatus(List.of())))))
+                                .controller(Controller.of(hub).reconcile(_ -> Plan.of(new OwnStatus(List.of())))))
                 .given("{apiVersion: example.com/" + version + ", kind: Box, metadata: {name: a}, spec: {size: 1}}");
     }
 

@@ -47,21 +47,21 @@ final class BuiltInFaults {
     /** Faults between any operator and the API server, and crashes of the operator. */
     static <W> List<Fault<W>> ofAnyOperator(Function<W, SimCluster> cluster) {
         return List.of(
-                BuiltInFaults.<W>between("cut off", Kind.NETWORK, choice -> new ApiFault.Partition()),
+                BuiltInFaults.<W>between("cut off", Kind.NETWORK, _ -> new ApiFault.Partition()),
                 BuiltInFaults.<W>between(
                         "slow requests", Kind.NETWORK, choice -> new ApiFault.Delay(millis(choice, 2_000))),
                 BuiltInFaults.<W>between(
                         "slow replies", Kind.NETWORK, choice -> new ApiFault.SlowReplies(millis(choice, 2_000))),
-                BuiltInFaults.<W>between("watches cut", Kind.NETWORK, choice -> new ApiFault.CutWatches()),
-                BuiltInFaults.<W>between("stale-watch", Kind.NETWORK, choice -> new ApiFault.FreezeWatches()),
-                BuiltInFaults.<W>between(EVENTS_SKIPPED, Kind.NETWORK, choice -> new ApiFault.SkipEvents()),
+                BuiltInFaults.<W>between("watches cut", Kind.NETWORK, _ -> new ApiFault.CutWatches()),
+                BuiltInFaults.<W>between("stale-watch", Kind.NETWORK, _ -> new ApiFault.FreezeWatches()),
+                BuiltInFaults.<W>between(EVENTS_SKIPPED, Kind.NETWORK, _ -> new ApiFault.SkipEvents()),
                 BuiltInFaults.<W>between(
                         WATCHES_LATE, Kind.NETWORK, choice -> new ApiFault.LagWatches(millis(choice, 500))),
-                BuiltInFaults.<W>between("reply-lost", Kind.NETWORK, choice -> ApiFault.LoseReplies.ofWrites()),
-                BuiltInFaults.<W>between("conflict", Kind.API_SERVER, choice -> ApiFault.Refuse.conflicts()),
-                BuiltInFaults.<W>between("server-error", Kind.API_SERVER, choice -> ApiFault.Refuse.internalErrors()),
-                BuiltInFaults.<W>between("no writes", Kind.API_SERVER, choice -> ApiFault.Refuse.writes()),
-                BuiltInFaults.<W>between("versions forgotten", Kind.API_SERVER, choice -> ApiFault.Refuse.expired()),
+                BuiltInFaults.<W>between("reply-lost", Kind.NETWORK, _ -> ApiFault.LoseReplies.ofWrites()),
+                BuiltInFaults.<W>between("conflict", Kind.API_SERVER, _ -> ApiFault.Refuse.conflicts()),
+                BuiltInFaults.<W>between("server-error", Kind.API_SERVER, _ -> ApiFault.Refuse.internalErrors()),
+                BuiltInFaults.<W>between("no writes", Kind.API_SERVER, _ -> ApiFault.Refuse.writes()),
+                BuiltInFaults.<W>between("versions forgotten", Kind.API_SERVER, _ -> ApiFault.Refuse.expired()),
                 BuiltInFaults.<W>between(
                         "too many requests",
                         Kind.API_SERVER,
@@ -70,10 +70,10 @@ final class BuiltInFaults {
                         "gateway time-outs",
                         Kind.API_SERVER,
                         choice -> choice.nextBoolean()
-                                ? new ApiFault.GatewayTimeouts(request -> true)
+                                ? new ApiFault.GatewayTimeouts(_ -> true)
                                 : new ApiFault.GatewayTimeouts(
                                         request -> request.method().mutating())),
-                Fault.<W>lasting("the API server restarts", Kind.API_SERVER, (sim, world, choice) -> {
+                Fault.<W>lasting("the API server restarts", Kind.API_SERVER, (sim, world, _) -> {
                     var down = new ApiFault.Down();
                     sim.begin(down);
                     return () -> {
@@ -89,15 +89,12 @@ final class BuiltInFaults {
                     return () -> sim.end(old);
                 }),
                 Fault.<W, SimProcess>onAny(
-                        "the operator crashes",
-                        Kind.OPERATOR,
-                        (sim, world) -> sim.operators(),
-                        (world, replica, choice) -> {
+                        "the operator crashes", Kind.OPERATOR, (sim, _) -> sim.operators(), (_, replica, _) -> {
                             replica.crash();
                             return true;
                         }),
-                Fault.<W>lasting("crashes at writes", Kind.OPERATOR, (sim, world, choice) -> atSomeWrites(sim, choice)),
-                BuiltInFaults.<W>onOne("the operator stands still", (replica, choice) -> {
+                Fault.<W>lasting("crashes at writes", Kind.OPERATOR, (sim, _, choice) -> atSomeWrites(sim, choice)),
+                BuiltInFaults.<W>onOne("the operator stands still", (replica, _) -> {
                     replica.freeze();
                     return replica::thaw;
                 }),
@@ -116,8 +113,8 @@ final class BuiltInFaults {
                 Fault.once(
                         "the Lease is deleted",
                         Kind.OPERATOR,
-                        (sim, world, choice) -> cluster.apply(world).delete(lease)),
-                onOne("one replica is cut off", (replica, choice) -> {
+                        (_, world, _) -> cluster.apply(world).delete(lease)),
+                onOne("one replica is cut off", (replica, _) -> {
                     var partition = new ApiFault.Partition();
                     replica.begin(partition);
                     return () -> replica.end(partition);
@@ -128,21 +125,21 @@ final class BuiltInFaults {
         return Fault.onAny(
                 name,
                 Kind.OPERATOR,
-                (sim, world) -> List.of(lease),
-                (world, path, choice) -> cluster.apply(world).patchIfThere(path, mergePatch));
+                (_, _) -> List.of(lease),
+                (world, path, _) -> cluster.apply(world).patchIfThere(path, mergePatch));
     }
 
     private static <W> Fault<W> onOne(String name, BiFunction<SimProcess, RandomGenerator, Runnable> injection) {
         return Fault.lasting(
                 name,
                 Kind.OPERATOR,
-                (sim, world, choice) -> Fault.any(sim.operators(), choice)
+                (sim, _, choice) -> Fault.any(sim.operators(), choice)
                         .map(replica -> injection.apply(replica, choice))
                         .orElse(Fault.Ending.MISSED));
     }
 
     private static <W> Fault<W> between(String name, Kind kind, Function<RandomGenerator, ApiFault> made) {
-        return Fault.lasting(name, kind, (sim, world, choice) -> {
+        return Fault.lasting(name, kind, (sim, _, choice) -> {
             var fault = made.apply(choice);
             int hits = sim.hits(fault);
             sim.begin(fault);

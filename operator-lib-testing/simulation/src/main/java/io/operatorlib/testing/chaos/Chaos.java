@@ -280,7 +280,7 @@ public final class Chaos {
 
     CheckResult playEach(Check<?> check, Supplier<List<Schedule>> schedules) {
         var all = replayedSeed(check.name())
-                .flatMap(seed -> storedSchedule(check.scenario()))
+                .flatMap(_ -> storedSchedule(check.scenario()))
                 .map(List::of)
                 .orElseGet(schedules);
         int every = check.scenario().wholeLife().isPresent()

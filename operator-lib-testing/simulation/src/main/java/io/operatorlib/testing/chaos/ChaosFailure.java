@@ -73,7 +73,7 @@ public final class ChaosFailure extends AssertionError {
                 .toList();
         if (edits.size() < few.steps().size()) {
             text.addAll(result.journal()
-                    .describeOmitted(RunResult.of(check, seed, new Schedule(edits), line -> {})
+                    .describeOmitted(RunResult.of(check, seed, new Schedule(edits), _ -> {})
                             .journal()));
         }
         text.addAll(result.journal().excerpt());

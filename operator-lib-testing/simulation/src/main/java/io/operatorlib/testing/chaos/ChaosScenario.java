@@ -137,7 +137,7 @@ public final class ChaosScenario<W> {
      * @param operator is called for each start, so that a crash loses what the operator keeps in memory
      */
     public static ChaosScenario<SimCluster> ofOperator(String name, Supplier<Operator> operator) {
-        return ofFixture(name, sim -> SimCluster.running(sim, ports -> operator.get()), cluster -> cluster);
+        return ofFixture(name, sim -> SimCluster.running(sim, _ -> operator.get()), cluster -> cluster);
     }
 
     /**
@@ -230,7 +230,7 @@ public final class ChaosScenario<W> {
     }
 
     private ChaosScenario<W> createAll(List<JsonObject> objects, boolean strict) {
-        return setup((sim, world, choice) -> objects.forEach(object -> create(cluster(world), object, strict)));
+        return setup((_, world, _) -> objects.forEach(object -> create(cluster(world), object, strict)));
     }
 
     private static void create(SimCluster cluster, JsonObject object, boolean strict) {
@@ -284,7 +284,7 @@ public final class ChaosScenario<W> {
     }
 
     private static <W> Fault<W> asFault(String what, Consumer<W> edit) {
-        return Fault.once(what, Fault.Kind.CONFIGURATION, (sim, world, choice) -> edit.accept(world));
+        return Fault.once(what, Fault.Kind.CONFIGURATION, (_, world, _) -> edit.accept(world));
     }
 
     /**
@@ -583,7 +583,7 @@ public final class ChaosScenario<W> {
     private boolean holds(Predicate<W> expectation, W world) {
         try {
             return expectation.test(world);
-        } catch (RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError _) {
             return false; // it reads a resource that is gone
         }
     }

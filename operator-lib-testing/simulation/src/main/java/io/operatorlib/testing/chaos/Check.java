@@ -96,7 +96,7 @@ final class Check<W> {
         try {
             requireAsWithoutFaults(now, edits, false);
             return true;
-        } catch (SimulationFailure differs) {
+        } catch (SimulationFailure _) {
             return false;
         }
     }
@@ -200,7 +200,7 @@ final class Check<W> {
             return differences(edited.isEmpty() ? fresh : edited, edits, now::differences).stream()
                     .findFirst()
                     .orElse("");
-        } catch (RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError _) {
             return ""; // the scenario fails without faults, too
         }
     }

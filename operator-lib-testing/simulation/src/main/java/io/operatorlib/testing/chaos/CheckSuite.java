@@ -83,7 +83,7 @@ final class CheckSuite<W> {
 
     CheckSuite(ChaosScenario<W> given, Chaos settings) {
         this.plain = given.beforeFixture(sim -> SimInternals.external(sim).followCalls())
-                .afterFixture((sim, cluster) -> cluster.collectGarbage());
+                .afterFixture((_, cluster) -> cluster.collectGarbage());
         this.chaos = settings;
         this.life = new WholeLife<>(
                 plain, chaos.trials(plain, TrialSet.ofUndisturbedRun()).survey());
@@ -250,7 +250,7 @@ final class CheckSuite<W> {
                 rule.toString(),
                 exemptions.stream().map(ChaosScenario.Exemption::subject).toList());
         return addRemark(
-                prepareTrials(rule, any -> source.apply(judge), whyNone),
+                prepareTrials(rule, _ -> source.apply(judge), whyNone),
                 () -> exemptions.stream()
                         .map(one -> "; exempt: " + one.subject() + " (" + one.reason() + ")")
                         .collect(Collectors.joining()));

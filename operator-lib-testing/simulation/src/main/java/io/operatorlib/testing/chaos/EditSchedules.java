@@ -77,7 +77,7 @@ final class EditSchedules {
                     .map(Schedule.Step::name)
                     .toList();
             if (edits.size() == 2) {
-                byPair.computeIfAbsent(edits, any -> new ArrayList<>()).add(schedule);
+                byPair.computeIfAbsent(edits, _ -> new ArrayList<>()).add(schedule);
             }
         }
         var sample = new LinkedHashSet<Schedule>();
@@ -110,7 +110,7 @@ final class EditSchedules {
         try (var run = new ScenarioRun<>(scenario);
                 var sim = Sim.seeded(SEED)) {
             return run.effectTimes(sim, schedule);
-        } catch (RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError _) {
             return List.of(); // this schedule is among those that are checked, and is reported there
         }
     }

@@ -110,7 +110,7 @@ record EndState(
         cluster.mutationsByOperator().stream().filter(LoggedRequest::made).forEach(request -> {
             String name = new ResourceKey(request.namespace(), request.name()).toString();
             if (!once.add(request.qualifiedResource() + " " + name)) {
-                again.computeIfAbsent(request.qualifiedResource(), any -> new TreeSet<>())
+                again.computeIfAbsent(request.qualifiedResource(), _ -> new TreeSet<>())
                         .add(name);
             }
         });

@@ -132,8 +132,8 @@ public record Fault<W>(
         return onAny(
                 "a pod is evicted",
                 Kind.PODS,
-                (sim, world) -> cluster.apply(world).list(pods),
-                (world, pod, choice) -> cluster.apply(world).evict(path(pods, pod)));
+                (_, world) -> cluster.apply(world).list(pods),
+                (world, pod, _) -> cluster.apply(world).evict(path(pods, pod)));
     }
 
     /**
@@ -146,8 +146,8 @@ public record Fault<W>(
         return onAny(
                 "one of the " + plural(collection) + " is deleted",
                 Kind.CONFIGURATION,
-                (sim, world) -> owned(cluster.apply(world), collection),
-                (world, object, choice) -> {
+                (_, world) -> owned(cluster.apply(world), collection),
+                (world, object, _) -> {
                     cluster.apply(world).delete(path(collection, object));
                     return true;
                 });
@@ -163,7 +163,7 @@ public record Fault<W>(
         return onAny(
                 "one of the " + plural(collection) + " is spoilt",
                 Kind.CONFIGURATION,
-                (sim, world) -> owned(cluster.apply(world), collection).stream()
+                (_, world) -> owned(cluster.apply(world), collection).stream()
                         .filter(object -> !data(object).isEmpty())
                         .toList(),
                 (world, object, choice) -> {
@@ -189,8 +189,8 @@ public record Fault<W>(
         return onAny(
                 name,
                 Kind.CONFIGURATION,
-                (sim, world) -> owned(cluster.apply(world), collection),
-                (world, object, choice) -> cluster.apply(world).patchIfThere(path(collection, object), mergePatch));
+                (_, world) -> owned(cluster.apply(world), collection),
+                (world, object, _) -> cluster.apply(world).patchIfThere(path(collection, object), mergePatch));
     }
 
     /**
@@ -201,7 +201,7 @@ public record Fault<W>(
      * @param cluster gets the fixture's cluster
      */
     public static <W> Fault<W> restoration(Function<W, SimCluster> cluster) {
-        return Fault.<W>lasting("an older backup is restored", Kind.API_SERVER, (sim, world, choice) -> {
+        return Fault.<W>lasting("an older backup is restored", Kind.API_SERVER, (sim, world, _) -> {
                     var backup = cluster.apply(world).server().backup();
                     return () -> {
                         backup.run();

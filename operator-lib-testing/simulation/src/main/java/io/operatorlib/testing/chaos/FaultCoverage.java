@@ -32,7 +32,7 @@ final class FaultCoverage {
 
     /** Counts the writes during a fault or an edit; for one that does not last, those of the time that is drawn for it. */
     void count(String during, List<String> effects) {
-        var kinds = counts.computeIfAbsent(during, any -> new TreeMap<>());
+        var kinds = counts.computeIfAbsent(during, _ -> new TreeMap<>());
         effects.forEach(effect -> kinds.merge(kind(effect), 1, Integer::sum));
     }
 
@@ -54,7 +54,7 @@ final class FaultCoverage {
     /** Adds the counts of another run. */
     void add(FaultCoverage other) {
         other.counts.forEach((during, kinds) -> {
-            var own = counts.computeIfAbsent(during, any -> new TreeMap<>());
+            var own = counts.computeIfAbsent(during, _ -> new TreeMap<>());
             kinds.forEach((kind, count) -> own.merge(kind, count, Integer::sum));
         });
         other.planned.forEach((fault, count) -> planned.merge(fault, count, Integer::sum));
@@ -104,7 +104,7 @@ final class FaultCoverage {
         var why = whyNot(fault, kind);
         return count > 0 || why.isEmpty()
                 ? number(count)
-                : letters.computeIfAbsent(why.get(), reason -> String.valueOf((char) ('a' + letters.size())));
+                : letters.computeIfAbsent(why.get(), _ -> String.valueOf((char) ('a' + letters.size())));
     }
 
     private static String number(int count) {

@@ -175,15 +175,15 @@ final class FinalDeletion<W> {
     }
 
     private Usual findUsual(List<String> edits) {
-        return usual.computeIfAbsent(edits, any -> Suppliers.memoize(() -> playWithoutFaults(edits)))
+        return usual.computeIfAbsent(edits, _ -> Suppliers.memoize(() -> playWithoutFaults(edits)))
                 .get();
     }
 
     private Usual playWithoutFaults(List<String> edits) {
         var found = new ArrayList<Usual>(1);
         try (var run = new ScenarioRun<>(scenario)) {
-            RunResult result = RunResult.of(
-                    run, EditSchedules.SEED, null, () -> "", (sim, coverage) -> found.add(play(run, sim, edits)));
+            RunResult result =
+                    RunResult.of(run, EditSchedules.SEED, null, () -> "", (sim, _) -> found.add(play(run, sim, edits)));
             if (result.failure().isPresent()) {
                 throw new ChaosFailure("scenario \"" + scenario + "\" fails without any fault, with the edits " + edits
                         + " and the deletion of its resources: "

@@ -100,7 +100,7 @@ public abstract class OperatorContract<W> {
 
     @Test
     void guideline2_itHasAResourceTypeOfItsOwn() {
-        withWorld((sim, world) -> {
+        withWorld((_, world) -> {
             var cluster = scenario().cluster(world);
             var own = cluster.server().served().stream()
                     .filter(ServedKind::custom)
@@ -112,7 +112,7 @@ public abstract class OperatorContract<W> {
 
     @Test
     void guideline3_itUsesKubernetesOwnPrimitives() {
-        withWorld((sim, world) -> {
+        withWorld((_, world) -> {
             var cluster = scenario().cluster(world);
             var written = cluster.mutationsByOperator().stream()
                     .filter(LoggedRequest::changed)
@@ -223,7 +223,7 @@ public abstract class OperatorContract<W> {
     }
 
     private void in(ChaosScenario<W> scenario, Body<W> body) {
-        var unused = MutedLogs.during(() -> {
+        var _ = MutedLogs.during(() -> {
             try (var run = new ScenarioRun<>(scenario);
                     var sim = Sim.seeded(1)) {
                 W world = run.start(sim);

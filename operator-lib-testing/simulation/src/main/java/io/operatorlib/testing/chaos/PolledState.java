@@ -25,7 +25,7 @@ record PolledState(Map<String, Map<String, Set<String>>> byPoll) {
         external.polled().forEach((poll, answer) -> {
             var fields = new TreeMap<String, Set<String>>();
             for (ExternalValue value : poll.listValues(answer)) {
-                fields.computeIfAbsent(value.path(), any -> new TreeSet<>()).add(value.text());
+                fields.computeIfAbsent(value.path(), _ -> new TreeSet<>()).add(value.text());
             }
             fields.keySet().removeIf(path -> excluded.hasField(ExternalValue.RESOURCE, path));
             byPoll.put(poll.toString(), fields);

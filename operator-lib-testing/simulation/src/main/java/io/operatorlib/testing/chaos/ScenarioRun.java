@@ -150,7 +150,7 @@ final class ScenarioRun<W> implements AutoCloseable {
             throw new SimulationFailure(e.invariant(), String.join("\n", lines), e.getCause());
         }
         check.requireAsWithoutFaults(end, edited, true);
-        deleteResources(sim, () -> {}, name -> false);
+        deleteResources(sim, () -> {}, _ -> false);
     }
 
     /** Ends a run of {@link Checks} with the {@link FinalDeletion}. */
@@ -172,7 +172,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         }
         schedule.steps().stream()
                 .filter(step -> fault(step).lasting())
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .ifPresent(step -> {
                     SimInternals.noteFault(sim, Timeline.BEGINS + step.name());
                     Runnable end = begin(sim, Objects.requireNonNull(present), step, List.of());
@@ -183,7 +183,7 @@ final class ScenarioRun<W> implements AutoCloseable {
                                 sim.note(Timeline.ENDS + step.name());
                                 end.run();
                             },
-                            name -> false);
+                            _ -> false);
                 });
     }
 
@@ -248,7 +248,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         sim.always(
                 "the times of effects are recorded",
                 () -> times.putIfAbsent(sim.tried().size(), sim.elapsed()));
-        var unused = play(sim, schedule, new FaultCoverage());
+        var _ = play(sim, schedule, new FaultCoverage());
         return times.values().stream().map(time -> time.minus(begin)).toList();
     }
 
@@ -328,7 +328,7 @@ final class ScenarioRun<W> implements AutoCloseable {
     void beginEdit(Sim sim, W world, String name) {
         rememberPasswords();
         sim.note(Timeline.DOES + name);
-        var unused = begin(sim, world, step(name), List.of());
+        var _ = begin(sim, world, step(name), List.of());
     }
 
     /** Builds the fixture, and waits until the expectations are true. */

@@ -176,7 +176,7 @@ final class Timeline {
         mark.addProperty("at", last);
         mark.addProperty("label", label);
         mark.addProperty("kind", kind);
-        lanes.computeIfAbsent(lane, any -> new JsonArray()).add(mark);
+        lanes.computeIfAbsent(lane, _ -> new JsonArray()).add(mark);
         return mark;
     }
 }

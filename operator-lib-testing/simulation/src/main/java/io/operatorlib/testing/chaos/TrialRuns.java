@@ -66,7 +66,7 @@ final class TrialRuns<W> {
     TrialRuns(ChaosScenario<W> scenario, TrialSet set, int every, Path folder) {
         this.set = set;
         this.scenario = scenario.convergesWithin(scenario.convergence().plus(set.delay()))
-                .afterFixture((sim, cluster) -> cluster.collectGarbage());
+                .afterFixture((_, cluster) -> cluster.collectGarbage());
         this.reference =
                 scenario.wholeLife().map(WholeLife::referenceOfTrials).orElseGet(() -> createReference(this.scenario));
         this.every = Counts.read(InjectionRuns.EVERY).orElse(every);
@@ -77,7 +77,7 @@ final class TrialRuns<W> {
     static <W> Check<W> createReference(ChaosScenario<W> scenario) {
         return new Check<>(
                 scenario.name(),
-                scenario.afterFixture((sim, cluster) -> sim.pass(Stage.STARTUP)),
+                scenario.afterFixture((sim, _) -> sim.pass(Stage.STARTUP)),
                 List.of(FaultFreeRuns.Timing.SETTLED));
     }
 
@@ -222,7 +222,7 @@ final class TrialRuns<W> {
             var stages = new ArrayList<Stage>(1);
             Supplier<String> difference =
                     () -> stages.stream().anyMatch(Stage::followsScenario) ? run.difference(reference) : "";
-            RunResult result = RunResult.of(run, seed, sink, difference, (sim, coverage) -> {
+            RunResult result = RunResult.of(run, seed, sink, difference, (sim, _) -> {
                 W world = run.build(sim);
                 var stage = new Stage(sim, scenario.cluster(world), new Steps(run, sim, world));
                 stages.add(stage);
@@ -337,7 +337,7 @@ final class TrialRuns<W> {
         @Override
         public <R> Optional<R> inAnotherRun(long seed, Function<Stage, R> otherRun) {
             var result = new ArrayList<R>(1);
-            var unused = play(seed, stage -> result.add(otherRun.apply(stage)), null);
+            var _ = play(seed, stage -> result.add(otherRun.apply(stage)), null);
             return result.stream().findFirst();
         }
 
@@ -373,7 +373,7 @@ final class TrialRuns<W> {
 
         @Override
         public void finish() {
-            var unused = run.finish(sim, world);
+            var _ = run.finish(sim, world);
         }
 
         @Override

@@ -53,7 +53,7 @@ record TrialSet(
                 "beside",
                 "if your operator cannot meet a neighbour, say why with ChaosScenario.withoutNeighbour",
                 NEIGHBOUR_DELAY,
-                survey -> Optional.empty(),
+                _ -> Optional.empty(),
                 Stream.of(Neighbour.values()).map(TrialSet::source).toList());
     }
 
@@ -77,13 +77,13 @@ record TrialSet(
                 (check.isRule() ? "if the whole rule does not fit your operator" : "if that is intended")
                         + ", say why with ChaosScenario.withoutCheck(\"" + check + "\", reason)",
                 Duration.ZERO,
-                survey -> Optional.empty(),
-                List.of(new Source(check, survey -> trials, "")));
+                _ -> Optional.empty(),
+                List.of(new Source(check, _ -> trials, "")));
     }
 
     /** No trials, for the survey alone. */
     static TrialSet ofUndisturbedRun() {
-        return new TrialSet("fault", "", "", Duration.ZERO, survey -> Optional.empty(), List.of());
+        return new TrialSet("fault", "", "", Duration.ZERO, _ -> Optional.empty(), List.of());
     }
 
     /** This set with further trials of one source, after its own. */

@@ -43,7 +43,7 @@ final class WholeLife<W> {
     }
 
     FaultFreeRuns<W> faultFree(FaultFreeRuns.Timing timing) {
-        return faultFree.computeIfAbsent(timing, any -> new FaultFreeRuns<>(scenario, timing));
+        return faultFree.computeIfAbsent(timing, _ -> new FaultFreeRuns<>(scenario, timing));
     }
 
     private FaultFreeRuns<W> fresh() {
@@ -53,7 +53,7 @@ final class WholeLife<W> {
     /** Whether the setup and all edits can be made before the operator starts. The operator may still fail then. */
     boolean canStartFresh() {
         try {
-            var unused = MutedLogs.during(() -> fresh().first(scenario.editNames()));
+            var _ = MutedLogs.during(() -> fresh().first(scenario.editNames()));
         } catch (AssertionError e) {
             if (e.getCause() instanceof ScenarioRun.NoFreshStart) {
                 return false;
@@ -71,9 +71,9 @@ final class WholeLife<W> {
 
     private boolean tryFreshStart(List<String> edits) {
         try {
-            var unused = MutedLogs.during(() -> fresh().first(edits));
+            var _ = MutedLogs.during(() -> fresh().first(edits));
             return !scenario.setup().isEmpty();
-        } catch (AssertionError e) {
+        } catch (AssertionError _) {
             return false;
         }
     }

@@ -50,7 +50,7 @@ record ConversionCheck(int objects, long seed, Optional<String> manifest) {
     /** Checks that another version expresses all fields. The failure lists those of all objects, so one run is enough. */
     void holdExpressed(Kind<?, ?> hub, Kind<?, ?> kind, String other, ConversionLaws laws, Set<String> inexpressible) {
         var fields = new TreeSet<String>();
-        hold(hub, kind, (object, drawn) -> {
+        hold(hub, kind, (object, _) -> {
             laws.undeclared(object, kind.version(), other, inexpressible).forEach(fields::add);
             return Optional.empty();
         });
@@ -64,7 +64,7 @@ record ConversionCheck(int objects, long seed, Optional<String> manifest) {
             hold(
                     hub,
                     kind,
-                    (object, drawn) -> laws.isExpressed(object, kind.version(), other, inexpressible)
+                    (object, _) -> laws.isExpressed(object, kind.version(), other, inexpressible)
                             .map(first -> first + all));
         }
     }

@@ -84,10 +84,10 @@ public interface ConversionContract {
         return Stream.of(
                 DynamicTest.dynamicTest(
                         hub + " → " + spoke + " → " + hub,
-                        () -> trial.hold(hubKind, hubKind, (object, seed) -> laws.survives(object, hub, spoke))),
+                        () -> trial.hold(hubKind, hubKind, (object, _) -> laws.survives(object, hub, spoke))),
                 DynamicTest.dynamicTest(
                         spoke + " → " + hub + " → " + spoke,
-                        () -> trial.hold(hubKind, spokeKind, (object, seed) -> laws.survives(object, spoke, hub))),
+                        () -> trial.hold(hubKind, spokeKind, (object, _) -> laws.survives(object, spoke, hub))),
                 DynamicTest.dynamicTest(
                         hub + " in " + spoke,
                         () -> trial.holdExpressed(hubKind, hubKind, spoke, laws, inexpressible())),
@@ -97,11 +97,11 @@ public interface ConversionContract {
                 DynamicTest.dynamicTest(
                         "incomplete objects of " + hub + " in " + spoke,
                         () -> trial.holdIfIncomplete(
-                                hubKind, hubKind, (object, seed) -> laws.survivesIncomplete(object, hub, spoke))),
+                                hubKind, hubKind, (object, _) -> laws.survivesIncomplete(object, hub, spoke))),
                 DynamicTest.dynamicTest(
                         "incomplete objects of " + spoke + " in " + hub,
                         () -> trial.holdIfIncomplete(
-                                hubKind, spokeKind, (object, seed) -> laws.survivesIncomplete(object, spoke, hub))),
+                                hubKind, spokeKind, (object, _) -> laws.survivesIncomplete(object, spoke, hub))),
                 DynamicTest.dynamicTest(
                         "an edit through " + spoke,
                         () -> trial.hold(

@@ -134,7 +134,7 @@ record ConversionLaws(To convert, String annotation) {
         JsonObject after;
         try {
             after = to(edited, hub);
-        } catch (ConversionException e) {
+        } catch (ConversionException _) {
             return Optional.empty(); // the conversion rejected the edit, and the client gets the error
         }
         JsonObject read = to(after, spoke);

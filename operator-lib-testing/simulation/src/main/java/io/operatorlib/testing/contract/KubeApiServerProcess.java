@@ -152,7 +152,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
         try (ApiResponse ready = api.send(ApiRequest.of(ApiRequest.Method.GET, "/readyz"));
                 ApiResponse namespace = api.send(ApiRequest.of(ApiRequest.Method.GET, "/api/v1/namespaces/default"))) {
             return ready.ok() && namespace.ok();
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             return false;
         }
     }
@@ -163,7 +163,7 @@ public final class KubeApiServerProcess implements AutoCloseable {
             try (var socket = new ServerSocket()) {
                 socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), candidate));
                 return candidate;
-            } catch (BindException e) {
+            } catch (BindException _) {
                 // used by another program: try the next one
             }
         }

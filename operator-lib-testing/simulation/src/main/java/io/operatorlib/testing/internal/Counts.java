@@ -13,6 +13,6 @@ public final class Counts {
             throw new IllegalArgumentException(
                     "-D" + property + "=" + text + ": write a positive whole number, such as 30");
         }
-        return Optional.of(text).filter(any -> !text.isEmpty()).map(Integer::valueOf);
+        return Optional.of(text).filter(_ -> !text.isEmpty()).map(Integer::valueOf);
     }
 }

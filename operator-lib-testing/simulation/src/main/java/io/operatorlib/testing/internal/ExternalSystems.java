@@ -52,7 +52,7 @@ public final class ExternalSystems {
     /** A write of the operator, which a check can repeat as if somebody else made it. */
     public record Write(String name, Supplier<?> body) {
         public void repeat() {
-            var unused = attempt(body);
+            var _ = attempt(body);
         }
     }
 
@@ -111,10 +111,9 @@ public final class ExternalSystems {
 
     private void recordRead(String what, Supplier<?> body, @Nullable Object answer) {
         if (followsCalls) {
-            firstValues.computeIfAbsent(what, any -> listValues(what, answer));
+            firstValues.computeIfAbsent(what, _ -> listValues(what, answer));
             reads.compute(
-                    what,
-                    (name, known) -> new Read(known == null ? String.valueOf(answer) : known.firstAnswer(), body));
+                    what, (_, known) -> new Read(known == null ? String.valueOf(answer) : known.firstAnswer(), body));
         }
     }
 
@@ -175,7 +174,7 @@ public final class ExternalSystems {
     private static <R> Optional<R> attempt(Supplier<R> call) {
         try {
             return Optional.ofNullable(call.get());
-        } catch (RuntimeException | Crashed e) {
+        } catch (RuntimeException | Crashed _) {
             return Optional.empty(); // it has former credentials, or the clock of a crashed process
         }
     }
@@ -199,7 +198,7 @@ public final class ExternalSystems {
         lastPollDue = Math.max(lastPollDue, nextAt);
         if (state instanceof ExternalState.Known<?> known) {
             if (followsCalls) {
-                firstValues.computeIfAbsent(poll.toString(), any -> poll.listValues(known.value()));
+                firstValues.computeIfAbsent(poll.toString(), _ -> poll.listValues(known.value()));
             }
             polled.put(poll, known.value());
             retries.remove(poll);

@@ -19,7 +19,7 @@ public final class GeneratedValues {
     /** The key and the Secret of each value, which is listed as text and in base64. */
     private final Map<String, String> sources = new LinkedHashMap<>();
 
-    private Consumer<JsonObject> copies = object -> {};
+    private Consumer<JsonObject> copies = _ -> {};
 
     /** Calls an observer with each object other than a Secret to which the operator writes a value. */
     public void observeCopies(Consumer<JsonObject> observer) {

@@ -60,7 +60,7 @@ public final class Manifests {
             return JsonParser.parseString(text) instanceof JsonObject object && !object.has("items")
                     ? Optional.of(object)
                     : Optional.empty();
-        } catch (JsonParseException notJson) {
+        } catch (JsonParseException _) {
             return Optional.empty();
         }
     }

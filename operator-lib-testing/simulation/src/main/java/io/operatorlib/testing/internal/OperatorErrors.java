@@ -105,7 +105,7 @@ public final class OperatorErrors {
                 Json.key(workload).name());
         String reason = Json.text(workload, "kind").equals("Job") ? StepFailure.JOB_FAILED : "RolloutFailed";
         var failure = new StepFailure(step, Outcome.Cause.OTHER, reason, "no pod is ready", /* alone= */ true);
-        return harmless.getOrDefault(kind, failed -> false).test(ValueInternals.toOutcome(failure, Instant.EPOCH, 1));
+        return harmless.getOrDefault(kind, _ -> false).test(ValueInternals.toOutcome(failure, Instant.EPOCH, 1));
     }
 
     public boolean hasException() {

@@ -67,7 +67,7 @@ public final class SimInstallation {
         }
         if (!operator.conversions().isEmpty()) {
             var conversions = ConversionReviews.of(operator.conversions());
-            server.webhooks((config, review) -> conversions.answer(review));
+            server.webhooks((_, review) -> conversions.answer(review));
         }
         // "default" holds a scenario's objects, and only stands in for the namespace that the manifest would create
         String own = operator.namespace().equals("default") ? operator.name() : operator.namespace();
@@ -85,7 +85,7 @@ public final class SimInstallation {
                 server.webhook(url, review -> {
                     String answer = webhook.apply(review);
                     secondEdits
-                            .filter(any -> isEdited(Json.parse(review)))
+                            .filter(_ -> isEdited(Json.parse(review)))
                             .ifPresent(second -> second.repeat(
                                     webhook, Json.parse(review), answer, object -> setDefaults(server, object)));
                     return answer;

@@ -53,7 +53,7 @@ public final class Linearizability {
     public static Optional<Violation> violation(Collection<Operation> history) {
         Map<String, List<Operation>> registers = new TreeMap<>();
         for (Operation operation : history) {
-            registers.computeIfAbsent(operation.key(), key -> new ArrayList<>()).add(operation);
+            registers.computeIfAbsent(operation.key(), _ -> new ArrayList<>()).add(operation);
         }
         return registers.values().stream()
                 .map(operations -> new Search(new RegisterHistory(operations)).run())

@@ -49,8 +49,7 @@ final class RegisterHistory {
                     underWay.set(slot, operation);
                 }
             } else {
-                makers.computeIfAbsent(made(operation), value -> new ArrayList<>())
-                        .add(unanswered.size());
+                makers.computeIfAbsent(made(operation), _ -> new ArrayList<>()).add(unanswered.size());
                 unanswered.add(operation);
             }
         }

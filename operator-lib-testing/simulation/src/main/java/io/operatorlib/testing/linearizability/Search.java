@@ -72,8 +72,8 @@ final class Search {
     }
 
     private boolean isNew(State state) {
-        var spents = visited.computeIfAbsent(
-                new Outline(state.next(), state.done(), state.held()), outline -> new ArrayList<>(1));
+        var spents =
+                visited.computeIfAbsent(new Outline(state.next(), state.done(), state.held()), _ -> new ArrayList<>(1));
         for (BitSet spent : spents) {
             if (contains(state.spent(), spent)) {
                 return false;

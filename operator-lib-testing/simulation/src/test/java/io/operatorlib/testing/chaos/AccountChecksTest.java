@@ -129,11 +129,11 @@ class AccountChecksTest {
                         Presence.class,
                         Duration.ofMinutes(1),
                         seen -> poll(bug == Bug.POLL_BYPASSES ? direct : simulated, seen))
-                .handles(Put.class, (put, seen, context) -> {
-                    var unused = simulated.exists(put.user()); // a read that is not one of a poll
+                .handles(Put.class, (put, seen, _) -> {
+                    var _ = simulated.exists(put.user()); // a read that is not one of a poll
                     simulated.put(put.user(), Statement.of(findPassword(seen).orElseThrow()));
                 })
-                .handles(Drop.class, (drop, seen, context) -> {
+                .handles(Drop.class, (drop, _, _) -> {
                     boolean existed = (bug == Bug.CLEANUP_BYPASSES ? direct : simulated).drop(drop.user());
                     if (!existed && bug == Bug.FAILS_FOR_MISSING_ACCOUNT) {
                         throw new IOException("there is no such account");
@@ -160,7 +160,7 @@ class AccountChecksTest {
                 .given("{apiVersion: v1, kind: Secret, metadata: {name: first}, stringData: {password: \"apple\\n\"}}")
                 .given("{apiVersion: v1, kind: Secret, metadata: {name: second}, stringData: {password: berry}}")
                 .given(ACCOUNT, "a", new Spec("first"))
-                .edit("another Secret", ACCOUNT, "a", spec -> new Spec("second"))
+                .edit("another Secret", ACCOUNT, "a", _ -> new Spec("second"))
                 .eventually("it is ready", cluster -> cluster.isReady(ACCOUNT, "a"));
     }
 

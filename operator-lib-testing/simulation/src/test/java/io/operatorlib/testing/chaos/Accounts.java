@@ -74,10 +74,10 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
                 .controller(Controller.of(ACCOUNT)
                         .owns(V1ConfigMap.class)
                         .polls(Account.class, Duration.ofMinutes(20), this::read)
-                        .handles(Sync.class, (sync, seen, context) -> sync(seen, sync.wanted()))
+                        .handles(Sync.class, (sync, seen, _) -> sync(seen, sync.wanted()))
                         .cleanup(
                                 "example.com/account",
-                                seen -> Plan.<Status>withoutStatus().run(new Sync(Map.of())))
+                                _ -> Plan.<Status>withoutStatus().run(new Sync(Map.of())))
                         .reconcile(this::reconcile))
                 // otherwise the library withdraws Ready after a failed poll
                 .options(bug == Bug.READY_WITHOUT_ANSWER ? options.expectsFailedPolls() : options);
@@ -129,7 +129,7 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
     private Account read(Observed<Spec, Status> seen) {
         try {
             return get(seen);
-        } catch (NoSuchElementException e) {
+        } catch (NoSuchElementException _) {
             return new Account(Map.of(), 0);
         }
     }
@@ -167,7 +167,7 @@ record Accounts(Bug bug, Map<String, String> server, SimPorts ports) {
 
     private void write(String what, Supplier<?> change) {
         try {
-            var unused = ports.effect(what, change, () -> new UncheckedIOException(new IOException("no reply")));
+            var _ = ports.effect(what, change, () -> new UncheckedIOException(new IOException("no reply")));
             server.merge("log", "w", String::concat);
         } catch (UncheckedIOException e) {
             if (bug != Bug.SWALLOWS_FAILURES) {

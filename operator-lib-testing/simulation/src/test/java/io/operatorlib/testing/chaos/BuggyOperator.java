@@ -49,7 +49,7 @@ record BuggyOperator(String name, boolean repaired, Body reconciler) {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
     /** An operator without a bug. */
-    static final BuggyOperator SOUND = new BuggyOperator("sound", repaired -> BuggyOperator::whole);
+    static final BuggyOperator SOUND = new BuggyOperator("sound", _ -> BuggyOperator::whole);
 
     /** If the first of two objects exists, assumes that the second one exists, too: a crash between the two breaks it. */
     static final BuggyOperator TAKES_FOR_GRANTED =
@@ -242,7 +242,7 @@ record BuggyOperator(String name, boolean repaired, Body reconciler) {
     }
 
     private static void start(Operator operator, SimPorts ports) throws InterruptedException {
-        var unused = operator.start(ports.environment());
+        var _ = operator.start(ports.environment());
     }
 
     private static ChaosScenario<SimCluster> inKitchen(ChaosScenario<SimCluster> operator) {
@@ -251,7 +251,7 @@ record BuggyOperator(String name, boolean repaired, Body reconciler) {
                          "metadata": {"name": "kitchen", "namespace": "default"}, "spec": {"colour": "white"}}""")
                 .patch("paint it blue", ROOMS + "/kitchen", "{\"spec\": {\"colour\": \"blue\"}}")
                 .patch("paint it white", ROOMS + "/kitchen", "{\"spec\": {\"colour\": \"white\"}}")
-                .fault(Fault.once("a part is taken away", Fault.Kind.CONFIGURATION, (sim, cluster, choice) -> {
+                .fault(Fault.once("a part is taken away", Fault.Kind.CONFIGURATION, (_, cluster, choice) -> {
                     var part = any(choice, List.of("door", "window"));
                     cluster.delete(MAPS + "/kitchen-" + part);
                 }))

@@ -40,7 +40,7 @@ class BuiltInFaultsTest {
                     .send(ApiRequest.of(Method.POST, MAPS)
                             .withBody("application/json", "{\"metadata\": {\"generateName\": \"page-\"}}"))) {
                 replies.add("" + reply.status());
-            } catch (KubeApi.NoReplyException e) {
+            } catch (KubeApi.NoReplyException _) {
                 replies.add("no reply");
             }
         }

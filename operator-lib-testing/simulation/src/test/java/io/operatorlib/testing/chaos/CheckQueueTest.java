@@ -51,7 +51,7 @@ class CheckQueueTest {
     void anIdleProcessorBeginsTheNextCheck() throws Throwable {
         var begun = new CountDownLatch(1);
 
-        executeAll(createTests(2, Optional.empty(), 1, (name, any) -> {
+        executeAll(createTests(2, Optional.empty(), 1, (name, _) -> {
             if (name == CheckName.DRIFT) {
                 begun.countDown();
             } else if (name == CheckName.WIRING) {
@@ -66,7 +66,7 @@ class CheckQueueTest {
 
     @Test
     void aTestThatIsPickedFromTheStreamBeginsNoOtherCheck() throws Throwable {
-        createTests(8, Optional.empty(), 1, (name, any) -> true)
+        createTests(8, Optional.empty(), 1, (_, _) -> true)
                 .get(1)
                 .getExecutable()
                 .execute();
@@ -76,21 +76,21 @@ class CheckQueueTest {
 
     @Test
     void underABudgetACheckSpreadsItsRuns() throws Throwable {
-        executeAll(createTests(1, Optional.of(Duration.ofDays(1)), 4, (name, any) -> true));
+        executeAll(createTests(1, Optional.of(Duration.ofDays(1)), 4, (_, _) -> true));
 
         assertThat(played).hasSize(12).containsSubsequence("drift 0", "drift 2", "drift 1", "drift 3");
     }
 
     @Test
     void noRunBeginsAfterTheBudgetIsSpent() throws Throwable {
-        executeAll(createTests(2, Optional.of(Duration.ZERO), 4, (name, any) -> true));
+        executeAll(createTests(2, Optional.of(Duration.ZERO), 4, (_, _) -> true));
 
         assertThat(played).isEmpty();
     }
 
     @Test
     void theFailureOfACheckThatHasBegunEarlyIsThatOfItsOwnTest() throws Throwable {
-        List<DynamicTest> tests = createTests(2, Optional.of(Duration.ofDays(1)), 1, (name, any) -> {
+        List<DynamicTest> tests = createTests(2, Optional.of(Duration.ofDays(1)), 1, (name, _) -> {
             assertThat(name).isNotEqualTo(CheckName.DRIFT);
             return true;
         });

@@ -80,7 +80,7 @@ class ChecksTest {
     @LargeOnly
     @TestFactory
     Stream<DynamicTest> theCorrectOperatorPassesAllRuns() {
-        return Checks.tests(Topics.scenario(Bug.NONE).edit("shrink", Topics.TOPIC, "a", spec -> new Topics.Spec(1)));
+        return Checks.tests(Topics.scenario(Bug.NONE).edit("shrink", Topics.TOPIC, "a", _ -> new Topics.Spec(1)));
     }
 
     @LargeOnly
@@ -139,11 +139,11 @@ class ChecksTest {
     @Test
     void aCheckWithoutAnyRunDoesNotPass() {
         var scenario = Topics.scenario(Bug.NONE)
-                .setup((sim, cluster, choice) -> sim.eventually(
+                .setup((sim, cluster, _) -> sim.eventually(
                         Duration.ofMinutes(1),
                         "the child exists",
                         () -> cluster.get(V1ConfigMap.class, "a-client").isPresent()))
-                .setup((sim, cluster, choice) -> sim.pass(Duration.ofMinutes(1)));
+                .setup((sim, _, _) -> sim.pass(Duration.ofMinutes(1)));
 
         assertThatThrownBy(() -> run("earlyDeletions", scenario))
                 .isInstanceOf(ChaosFailure.class)
@@ -169,7 +169,7 @@ class ChecksTest {
     private static ChaosScenario<SimCluster> copying(boolean once) {
         var controller = Controller.of(Topics.TOPIC)
                 .owns(V1Secret.class)
-                .referencesLocal(V1ConfigMap.class, topic -> Set.of("source"))
+                .referencesLocal(V1ConfigMap.class, _ -> Set.of("source"))
                 .reconcile(seen -> {
                     var plan = Plan.of(new Topics.Status(true));
                     if (seen.watched(V1ConfigMap.class).isEmpty()
@@ -206,7 +206,7 @@ class ChecksTest {
     @Test
     void aWebhookMayRefuseTheDeletion() throws Throwable {
         var protection = AdmissionWebhook.of(Topics.TOPIC)
-                .validatesDeletion(request -> Verdict.allow().denyIf(true, "spec.size", "is in use"));
+                .validatesDeletion(_ -> Verdict.allow().denyIf(true, "spec.size", "is in use"));
         var scenario = Topics.scenario(
                 Bug.NONE,
                 operator -> operator.webhookServer(ConversionServer.behindService("topics"))
@@ -232,7 +232,7 @@ class ChecksTest {
 
     @Test
     void aConversionThatDropsAFieldFailsUnlessThatIsDeclared() throws Throwable {
-        var scenario = withVersion(OldSpec.class, old -> new Topics.Spec(1), spec -> new OldSpec(spec.size()));
+        var scenario = withVersion(OldSpec.class, _ -> new Topics.Spec(1), spec -> new OldSpec(spec.size()));
 
         assertThatThrownBy(() -> run("conversions", scenario)).hasMessageContaining("spec.size of v1 in v1beta1");
         run("conversions", scenario.inexpressible("spec.size of v1 in v1beta1"));

@@ -22,9 +22,9 @@ class DefaultSampleTest {
     private static final ChaosScenario<SimCluster> QUOTAS = ChaosScenario.ofOperator(
                     "quota", DefaultSampleTest::operator)
             .given(Topics.TOPIC, "a", new Topics.Spec(1))
-            .edit("two", Topics.TOPIC, "a", spec -> new Topics.Spec(2))
-            .edit("three", Topics.TOPIC, "a", spec -> new Topics.Spec(3))
-            .edit("four", Topics.TOPIC, "a", spec -> new Topics.Spec(4));
+            .edit("two", Topics.TOPIC, "a", _ -> new Topics.Spec(2))
+            .edit("three", Topics.TOPIC, "a", _ -> new Topics.Spec(3))
+            .edit("four", Topics.TOPIC, "a", _ -> new Topics.Spec(4));
 
     private static Operator operator() {
         var controller = Controller.of(Topics.TOPIC)

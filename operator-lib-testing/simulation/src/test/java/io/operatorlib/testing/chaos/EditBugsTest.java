@@ -56,7 +56,7 @@ class EditBugsTest {
                     return seen.spec().cache()
                             ? plan.apply(themed(seen, "cache"))
                             : child(seen, "cache")
-                                    .filter(cache -> repaired)
+                                    .filter(_ -> repaired)
                                     .map(plan::delete)
                                     .orElse(plan);
                 }),
@@ -66,7 +66,7 @@ class EditBugsTest {
                         (seen, repaired) -> {
                             var data = new TreeMap<>(Map.of(seen.spec().theme(), "on"));
                             child(seen, "styles")
-                                    .filter(old -> !repaired)
+                                    .filter(_ -> !repaired)
                                     .map(V1ConfigMap::getData)
                                     .ifPresent(data::putAll);
                             return withPage(seen, Status.NONE)
@@ -160,7 +160,7 @@ class EditBugsTest {
                 .isEqualTo(4);
         var deleted = ChaosScenario.of(
                         "deleted",
-                        Shops.program(ports -> Shops.controller().reconcile(seen -> withPage(seen, Status.NONE))))
+                        Shops.program(_ -> Shops.controller().reconcile(seen -> withPage(seen, Status.NONE))))
                 .setup(Shops.sound("any").setup().get(0))
                 .edit("delete", cluster -> cluster.delete(Shops.BOOKS));
         assertThat(Chaos.of(1).freshStarts(deleted).seeds()).isEqualTo(1);
@@ -169,7 +169,7 @@ class EditBugsTest {
     @Test
     void aScenarioThatTheseChecksCannotRunIsRefusedWithAdvice(@TempDir Path folder) {
         var chaos = Chaos.of(1).into(folder);
-        var empty = ChaosScenario.of("empty", ports -> {});
+        var empty = ChaosScenario.of("empty", _ -> {});
         assertThatThrownBy(() -> chaos.freshStarts(empty)).hasMessageContaining("with given or setup");
         assertThatThrownBy(() -> chaos.overtakingEdits(empty)).hasMessageContaining("2 or more edits");
         var meddling = Shops.sound("meddling")

@@ -45,11 +45,10 @@ class FalseGreenTest {
     @Test
     void aCleanupWhoseCallBypassesTheSimulationFailsUntilTheScenarioGivesAReason() {
         var scenario = scenario(Controller.of(APP)
-                .handles(Remove.class, (action, seen, context) -> {})
+                .handles(Remove.class, (_, _, _) -> {})
                 .cleanup(
-                        "example.com/account",
-                        any -> Plan.<Status>withoutStatus().run(new Remove()))
-                .reconcile(any -> Plan.of(new Status(true))));
+                        "example.com/account", _ -> Plan.<Status>withoutStatus().run(new Remove()))
+                .reconcile(_ -> Plan.of(new Status(true))));
 
         assertThatThrownBy(() -> run("outages", scenario))
                 .hasMessageContainingAll(
@@ -62,8 +61,8 @@ class FalseGreenTest {
     @Test
     void anActionThatIsNoRecordAndBypassesTheSimulationFails() {
         var scenario = scenario(Controller.of(APP)
-                .handles(Signal.class, (action, seen, context) -> {})
-                .reconcile(any -> Plan.of(new Status(true)).runOnce("sent", "1", Signal.RELOAD)));
+                .handles(Signal.class, (_, _, _) -> {})
+                .reconcile(_ -> Plan.of(new Status(true)).runOnce("sent", "1", Signal.RELOAD)));
 
         assertThatThrownBy(() -> run("outages", scenario))
                 .hasMessageContainingAll("actions make no call through SimPorts", "withoutCheck(\"outages\", reason)");
@@ -72,8 +71,8 @@ class FalseGreenTest {
     @Test
     void aPollWhoseCallBypassesTheSimulationFails() {
         var scenario = scenario(Controller.of(APP)
-                .polls(Backup.class, Duration.ofMinutes(5), any -> new Backup("daily"))
-                .reconcile(any -> Plan.of(new Status(true))));
+                .polls(Backup.class, Duration.ofMinutes(5), _ -> new Backup("daily"))
+                .reconcile(_ -> Plan.of(new Status(true))));
 
         assertThatThrownBy(() -> run("outages", scenario)).hasMessageContaining("polls make no call through SimPorts");
     }
@@ -108,9 +107,9 @@ class FalseGreenTest {
                                                 .polls(
                                                         Backup.class,
                                                         Duration.ofMinutes(5),
-                                                        any -> ports.call("get", () -> new Backup("daily")))
-                                                .handles(Remove.class, (action, seen, context) -> {})
-                                                .reconcile(any -> Plan.of(new Status(true))
+                                                        _ -> ports.call("get", () -> new Backup("daily")))
+                                                .handles(Remove.class, (_, _, _) -> {})
+                                                .reconcile(_ -> Plan.of(new Status(true))
                                                         .runOnce("removed", "1", new Remove())))),
                         cluster -> cluster)
                 .given(APP, "a", new Spec(null));
@@ -138,8 +137,8 @@ class FalseGreenTest {
                                 .polls(
                                         Backup.class,
                                         Duration.ofMinutes(5),
-                                        any -> ports.call("get", () -> new Backup("daily")))
-                                .reconcile(any -> Plan.of(new Status(true)))));
+                                        _ -> ports.call("get", () -> new Backup("daily")))
+                                .reconcile(_ -> Plan.of(new Status(true)))));
         cluster.program("agent", ports -> ports.effect("starts", () -> "started", IllegalStateException::new));
         return cluster;
     }

@@ -18,7 +18,7 @@ class FaultCoverageTest {
     private final FaultCoverage coverage = new FaultCoverage();
 
     private static Fault<String> fault(String name) {
-        return Fault.once(name, Kind.OPERATOR, (sim, world, choice) -> {});
+        return Fault.once(name, Kind.OPERATOR, (_, _, _) -> {});
     }
 
     @Test

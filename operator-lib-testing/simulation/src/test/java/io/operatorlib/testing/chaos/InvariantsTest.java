@@ -44,7 +44,7 @@ class InvariantsTest {
     @Test
     void anExceptionThatEscapesAReconcilerAlthoughTheFinalStateIsRight(@TempDir Path folder) {
         var once = new ConcurrentSkipListSet<String>();
-        var clumsy = new BuggyOperator("clumsy", repaired -> seen -> {
+        var clumsy = new BuggyOperator("clumsy", _ -> seen -> {
             if (once.add(seen.meta().uid())) {
                 throw new IndexOutOfBoundsException("bug");
             }
@@ -58,7 +58,7 @@ class InvariantsTest {
 
     @Test
     void anExceptionThatReportsAnotherSystemIsNotABug(@TempDir Path folder) {
-        var refused = new BuggyOperator("refused", repaired -> seen -> {
+        var refused = new BuggyOperator("refused", _ -> seen -> {
             if (seen.now().getEpochSecond() % 7 == 0) {
                 throw new IllegalStateException("no answer", new IOException("connection reset"));
             }
@@ -125,7 +125,7 @@ class InvariantsTest {
     void anExternalActionOfAReplicaThatDoesNotLeadInAFixture(@TempDir Path folder) {
         Program impatient = ports -> {
             takeLease(ports);
-            var unused = ports.effect("ring the bell", () -> "rung", IllegalStateException::new);
+            var _ = ports.effect("ring the bell", () -> "rung", IllegalStateException::new);
         };
         var scenario = ChaosScenario.ofFixture(
                         "belfry",

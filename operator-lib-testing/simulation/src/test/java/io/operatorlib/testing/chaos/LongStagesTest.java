@@ -35,18 +35,18 @@ class LongStagesTest {
     void aCrashThatDamagesTheStoredStateIsFound(int skipped) {
         assertFound(new BuggyOperator(
                 "takes a part for granted",
-                any -> seen -> plan(seen, part -> part != skipped || has(seen, part) || !has(seen, part - 1))));
+                _ -> seen -> plan(seen, part -> part != skipped || has(seen, part) || !has(seen, part - 1))));
     }
 
     /** Any later restart repairs this bug. */
     @ParameterizedTest
     @ValueSource(ints = {3, 8})
     void aCrashThatDamagesOnlyTheMemoryIsFound(int partsAtStart) {
-        assertFound(new BuggyOperator("omits the last part after a start in the middle", any -> {
+        assertFound(new BuggyOperator("omits the last part after a start in the middle", _ -> {
             Map<String, Integer> atStart = new HashMap<>();
             return seen -> {
                 int first = atStart.computeIfAbsent(
-                        seen.meta().uid(), uid -> seen.owned(V1ConfigMap.class).size());
+                        seen.meta().uid(), _ -> seen.owned(V1ConfigMap.class).size());
                 return plan(seen, part -> first != partsAtStart || part != PARTS.size() - 1);
             };
         }));
@@ -61,8 +61,7 @@ class LongStagesTest {
         logger.addAppender(lines);
         logger.setLevel(Level.DEBUG);
         try {
-            ChecksTest.run(
-                    "crashPoints", new BuggyOperator("leads", any -> seen -> plan(seen, part -> true)).elected());
+            ChecksTest.run("crashPoints", new BuggyOperator("leads", _ -> seen -> plan(seen, _ -> true)).elected());
         } finally {
             logger.detachAppender(lines);
             logger.setLevel(null);

@@ -35,7 +35,7 @@ class LostFailuresTest {
     private static FaultReport failsAfterCrash(Error error) {
         return CrashPoints.of("fragile", 1, sim -> {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
-            cluster.operator(Shops.program(ports -> Shops.controller().reconcile(seen -> Plan.withoutStatus())));
+            cluster.operator(Shops.program(_ -> Shops.controller().reconcile(_ -> Plan.withoutStatus())));
             sim.pass(Duration.ofMinutes(1));
             if (sim.incarnations() > 1) {
                 throw error;
@@ -75,7 +75,7 @@ class LostFailuresTest {
 
     @Test
     void anErrorInARandomRunFailsTheTest(@TempDir Path folder) {
-        var scenario = Shops.sound("shop").cleanup(cluster -> {
+        var scenario = Shops.sound("shop").cleanup(_ -> {
             throw new StackOverflowError();
         });
         assertThatThrownBy(() -> Chaos.of(1).faults(0).edits(0).into(folder).play(scenario))
@@ -84,8 +84,7 @@ class LostFailuresTest {
 
     @Test
     void aReportSaysWhatItHasNotChecked() {
-        var scenario =
-                Shops.sound("shop").ignoreField("shops", "status.themes").destructiveEdit("rebuild", cluster -> {});
+        var scenario = Shops.sound("shop").ignoreField("shops", "status.themes").destructiveEdit("rebuild", _ -> {});
         assertThat(Chaos.of(1).every(100).crashPoints(scenario).orThrow().line())
                 .contains("not checked: ", "ignoreField(shops, status.themes)", "external systems");
         assertThat(Chaos.of(1).faults(0).edits(20).play(scenario).line())

@@ -73,7 +73,7 @@ class MissedEventsTest {
             Safeguards safeguards,
             Function<RandomGenerator, Reconciler<RoomSpec, RoomStatus>> reconciler) {
         return ChaosScenario.of(name, ports -> {
-                    var unused = Operator.named("zoo")
+                    var _ = Operator.named("zoo")
                             .crd(Crd.hub(BuggyOperator.ROOM))
                             .controller(Controller.of(BuggyOperator.ROOM)
                                     .owns(V1ConfigMap.class)
@@ -115,7 +115,7 @@ class MissedEventsTest {
         return scenario(
                         "deletes the wrong colour, " + safeguards,
                         safeguards,
-                        chance -> MissedEventsTest::deletesWrongColour)
+                        _ -> MissedEventsTest::deletesWrongColour)
                 .edit("a user paints it blue", cluster -> byHand(cluster, "blue"))
                 .eventually("the object of the user exists", MissedEventsTest::isTheUsers);
     }
@@ -165,7 +165,7 @@ class MissedEventsTest {
         var scenario = BuggyOperator.SOUND.scenario();
         var report = MissedEvents.of("ends early", 1, 100, sim -> {
             if (first.getAndSet(false)) {
-                var unused = new ScenarioRun<>(scenario).start(sim);
+                var _ = new ScenarioRun<>(scenario).start(sim);
             }
         });
         assertThat(report.failures()).hasSize(report.runs()).isNotEmpty();

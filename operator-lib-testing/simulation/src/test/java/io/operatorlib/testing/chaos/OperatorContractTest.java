@@ -106,7 +106,7 @@ class OperatorContractTest {
 
     @Test
     void anApplicationThatDoesNotServeIsReported() {
-        assertThatThrownBy(serving(cluster -> false)::guideline5_theApplicationRunsOnWithoutIt)
+        assertThatThrownBy(serving(_ -> false)::guideline5_theApplicationRunsOnWithoutIt)
                 .hasMessageContaining("does not serve");
         var white = serving(cluster -> String.valueOf(cluster.get(DOOR)).contains("white"));
         white.guideline5_theApplicationRunsOnWithoutIt();
@@ -117,7 +117,7 @@ class OperatorContractTest {
     @Test
     void allReplicasStayAwayWhileTheApplicationMustGoOn() {
         try (var sim = Sim.seeded(1)) {
-            var unused = new ScenarioRun<>(BuggyOperator.SOUND.elected()).start(sim);
+            var _ = new ScenarioRun<>(BuggyOperator.SOUND.elected()).start(sim);
             sim.crash(Duration.ofMinutes(2));
             sim.pass(Duration.ofMinutes(1));
             assertThat(sim.operators()).isEmpty();

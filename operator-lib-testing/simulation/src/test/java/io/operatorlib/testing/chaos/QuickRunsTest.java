@@ -19,7 +19,7 @@ import org.opentest4j.TestAbortedException;
 @Isolated("sets system properties")
 class QuickRunsTest {
     private final AtomicInteger runs = new AtomicInteger();
-    private final ChaosScenario<?> scenario = Topics.scenario(Bug.NONE).cleanup(any -> runs.incrementAndGet());
+    private final ChaosScenario<?> scenario = Topics.scenario(Bug.NONE).cleanup(_ -> runs.incrementAndGet());
 
     @AfterEach
     void clearProperties() {

@@ -69,7 +69,7 @@ class ReportsTest {
         assertThat(report.times()).isEqualTo(Map.of("conflicts", 2));
         assertThat(report.line() + report.table()).contains("{conflict=2}").doesNotContain("conflicts");
 
-        assertThat(Chaos.of(1).play(scenario.edit("conflict", cluster -> {})).times())
+        assertThat(Chaos.of(1).play(scenario.edit("conflict", _ -> {})).times())
                 .as("the user's edit keeps its name")
                 .isEqualTo(Map.of("conflicts", 1, "conflict", 1));
     }
@@ -94,7 +94,7 @@ class ReportsTest {
 
     @Test
     void aFailureWithoutFaultsNamesTheResourceAndTheException() {
-        var refused = Shops.scenario("Ann's shop", seen -> {
+        var refused = Shops.scenario("Ann's shop", _ -> {
             throw new UncheckedIOException(new IOException("quota exceeded"));
         });
         assertThat(failureOf(() -> Chaos.of(1).crashPoints(refused)))
@@ -123,11 +123,10 @@ class ReportsTest {
     @Test
     void anEditThatWaitsForTheOperatorDuringAFaultIsRefusedWithAdvice(@TempDir Path folder) throws IOException {
         useSchedule(folder, "10 20 0 cut off\n15 0 0 patient");
-        var patient = Shops.sound("shop")
-                .fault(Fault.once("patient", Fault.Kind.CONFIGURATION, (sim, cluster, choice) -> {
-                    cluster.patch(Shops.BOOKS, "{\"spec\": {\"theme\": \"calm\"}}");
-                    sim.eventually(Duration.ofMinutes(5), "done", () -> Shops.hasTheme(cluster));
-                }));
+        var patient = Shops.sound("shop").fault(Fault.once("patient", Fault.Kind.CONFIGURATION, (sim, cluster, _) -> {
+            cluster.patch(Shops.BOOKS, "{\"spec\": {\"theme\": \"calm\"}}");
+            sim.eventually(Duration.ofMinutes(5), "done", () -> Shops.hasTheme(cluster));
+        }));
         assertThat(failureOf(() -> Chaos.of(1).into(folder).play(patient)))
                 .contains("\"patient\" waits for the operator, but [cut off] cannot end");
     }
@@ -137,9 +136,8 @@ class ReportsTest {
         var begun = new AtomicInteger();
         var cleaned = new AtomicInteger();
         var sharing = Shops.sound("sharing")
-                .setup((sim, cluster, choice) ->
-                        assertThat(begun.incrementAndGet()).isGreaterThan(1))
-                .cleanup(cluster -> cleaned.incrementAndGet());
+                .setup((_, _, _) -> assertThat(begun.incrementAndGet()).isGreaterThan(1))
+                .cleanup(_ -> cleaned.incrementAndGet());
         assertThat(failureOf(() -> Chaos.of(1).faults(0).edits(0).into(folder).play(sharing)))
                 .contains("seed 1: Expecting", "the same seed gave another result");
         assertThat(cleaned).hasValue(begun.get());
@@ -172,7 +170,7 @@ class ReportsTest {
         var chaos = Chaos.of(1).faults(0).edits(0).every(100).into(folder);
         var broken = ChaosScenario.of(
                         "broken",
-                        Shops.program(ports -> Shops.controller().reconcile(seen -> {
+                        Shops.program(_ -> Shops.controller().reconcile(_ -> {
                             throw new UncheckedIOException(new IOException("no template"));
                         })))
                 .given(Shops.KIND, "books", new Shops.Spec("plain", false))

@@ -62,7 +62,7 @@ class ScheduleTest {
 
     @Test
     void aFailureWithoutAnyStepIsReducedToAnEmptySchedule() {
-        assertThat(Shrinking.of(drawn(1), smaller -> true).steps()).isEmpty();
+        assertThat(Shrinking.of(drawn(1), _ -> true).steps()).isEmpty();
     }
 
     @Test

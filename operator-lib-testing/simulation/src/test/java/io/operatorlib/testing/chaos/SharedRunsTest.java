@@ -25,7 +25,7 @@ class SharedRunsTest {
         runs.set(0);
         String former = System.setProperty(property, value);
         try {
-            var scenario = Topics.scenario(bug).cleanup(cluster -> runs.incrementAndGet());
+            var scenario = Topics.scenario(bug).cleanup(_ -> runs.incrementAndGet());
             return Optional.ofNullable(catchThrowable(() -> ChecksTest.run(check, scenario)))
                     .map(Throwable::toString);
         } finally {

@@ -46,7 +46,7 @@ final class Shops {
     }
 
     static ChaosScenario<SimCluster> scenario(String name, Reconciler<Spec, Status> reconciler) {
-        return edited(ChaosScenario.of(name, program(ports -> controller().reconcile(reconciler))));
+        return edited(ChaosScenario.of(name, program(_ -> controller().reconcile(reconciler))));
     }
 
     static ChaosScenario<SimCluster> sound(String name) {

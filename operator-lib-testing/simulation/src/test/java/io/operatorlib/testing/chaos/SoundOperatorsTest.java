@@ -73,7 +73,7 @@ class SoundOperatorsTest {
                 Shops.program(ports -> Shops.controller()
                         .handles(
                                 Call.class,
-                                (call, seen, context) -> ports.effect(
+                                (_, seen, _) -> ports.effect(
                                         "heartbeat of " + seen.meta().name(), () -> true, SoundOperatorsTest::noReply))
                         .reconcile(seen ->
                                 withPage(seen, Status.NONE).run(new Call("")).requeueAfter(PERIOD)))));
@@ -105,10 +105,10 @@ class SoundOperatorsTest {
                     var all = new ArrayList<>(List.of(new Deployment("", 0)));
                     var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
                     cluster.operator(Shops.program(ports -> Shops.controller()
-                            .polls(Deployment.class, PERIOD, seen -> ports.call("get", () -> all.get(all.size() - 1)))
+                            .polls(Deployment.class, PERIOD, _ -> ports.call("get", () -> all.get(all.size() - 1)))
                             .handles(
                                     Call.class,
-                                    (call, seen, context) -> ports.effect(
+                                    (call, _, _) -> ports.effect(
                                             "deploy",
                                             () -> all.add(new Deployment(call.theme(), all.size())),
                                             SoundOperatorsTest::noReply))

@@ -80,7 +80,7 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
                         stringData: {token: t1}
                         """)
                 .given(TOPIC, "a", new Spec(1))
-                .edit("resize", TOPIC, "a", spec -> new Spec(2))
+                .edit("resize", TOPIC, "a", _ -> new Spec(2))
                 .quietFor(Duration.ofMinutes(2))
                 .eventually(
                         "the topic is ready",
@@ -101,23 +101,23 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
                         .reads(
                                 V1Secret.class,
                                 Token.class,
-                                (seen, secrets) -> secrets.apply("account")
+                                (_, secrets) -> secrets.apply("account")
                                         .map(secret -> new Token(
                                                 new String(secret.getData().get("token"), StandardCharsets.UTF_8)))
                                         .orElseThrow(() -> new IllegalStateException("create the Secret account")))
                         .polls(Remote.class, Duration.ofMinutes(30), seen -> {
                             Remote remote = poll(seen);
-                            var unused = remote.topic().isPresent() ? found.add(name(seen)) : found.remove(name(seen));
+                            var _ = remote.topic().isPresent() ? found.add(name(seen)) : found.remove(name(seen));
                             return remote;
                         })
-                        .handles(Put.class, (put, seen, context) -> {
+                        .handles(Put.class, (put, seen, _) -> {
                             if (created.add(name(seen))
                                     || broker.containsKey(name(seen))
                                     || bug != Bug.REMEMBERS_NAMES) {
                                 put(name(seen), put.size(), token(seen));
                             }
                         })
-                        .handles(Remove.class, (remove, seen, context) -> remove(seen))
+                        .handles(Remove.class, (remove, seen, _) -> remove(seen))
                         .cleanup("example.com/topic", seen -> cleanUp(seen, found))
                         .reconcile(this::reconcile));
     }
@@ -192,21 +192,21 @@ record Topics(Bug bug, Map<String, Stored> broker, SimPorts ports) {
     }
 
     private Remote poll(Observed<Spec, Status> seen) {
-        var unused = token(seen);
+        var _ = token(seen);
         return ports.call("get " + name(seen), () -> new Remote(Optional.ofNullable(broker.get(name(seen)))));
     }
 
     private void put(String name, int size, String token) {
-        var unused = ports.effect(
+        var _ = ports.effect(
                 "put " + name,
-                () -> broker.compute(name, (key, old) -> new Stored(size, token, old == null ? 1 : old.revision() + 1)),
+                () -> broker.compute(name, (_, old) -> new Stored(size, token, old == null ? 1 : old.revision() + 1)),
                 Topics::noReply);
     }
 
     private void remove(Observed<Spec, Status> seen) {
         String call = "remove " + name(seen) + " with " + token(seen);
         try {
-            var unused = ports.effect(call, () -> broker.remove(name(seen)), Topics::noReply);
+            var _ = ports.effect(call, () -> broker.remove(name(seen)), Topics::noReply);
         } catch (UncheckedIOException e) {
             if (bug != Bug.SWALLOWS_FAILED_REMOVAL) {
                 throw e;

@@ -147,7 +147,7 @@ class LinearizabilityTest {
         for (int seed = 0; seed < 20 * HISTORIES; seed++) {
             var random = new Random(seed);
             var history = IntStream.range(0, 3 + random.nextInt(4))
-                    .mapToObj(i -> any(random))
+                    .mapToObj(_ -> any(random))
                     .toList();
             boolean expected = bruteForce(history, new boolean[history.size()], null);
             yes += expected ? 1 : 0;

@@ -49,7 +49,7 @@ final class SimulatedOperator implements BeforeEachCallback, AfterEachCallback, 
         beans.getBeanProvider(AdmissionWebhook.class).forEach(cluster.server()::admission);
         beans.getBeanProvider(ConversionServer.class).ifUnique(server -> {
             var reviews = ConversionReviews.of(server.conversions());
-            cluster.server().webhooks((config, review) -> reviews.answer(review));
+            cluster.server().webhooks((_, review) -> reviews.answer(review));
         });
         cluster.operator(
                 ports -> started.add(operator.start(ports.environment())),

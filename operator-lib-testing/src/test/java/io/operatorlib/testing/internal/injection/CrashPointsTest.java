@@ -112,7 +112,7 @@ class CrashPointsTest {
                         ports.kubeApi().send(NameServer.add(name));
                     }
                 }
-            } catch (KubeApi.NoReplyException e) {
+            } catch (KubeApi.NoReplyException _) {
                 continue;
             }
             ports.scheduler().sleep(Duration.ofSeconds(10));
@@ -123,7 +123,7 @@ class CrashPointsTest {
         for (var name : WANTED) {
             try {
                 ports.kubeApi().send(NameServer.add(name));
-            } catch (KubeApi.NoReplyException e) {
+            } catch (KubeApi.NoReplyException _) {
                 ports.kubeApi().send(NameServer.add(name));
             }
         }

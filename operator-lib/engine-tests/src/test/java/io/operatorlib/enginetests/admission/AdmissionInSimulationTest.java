@@ -121,7 +121,7 @@ class AdmissionInSimulationTest {
         try {
             served.verify(authority.getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }
@@ -309,14 +309,14 @@ class AdmissionInSimulationTest {
     @Test
     void aReleaseWithoutDefaultsRemovesThatWebhook() {
         start(SERVER, WEBHOOK).close();
-        start(SERVER, AdmissionWebhook.of(Websites.V2).validates(request -> Verdict.allow()));
+        start(SERVER, AdmissionWebhook.of(Websites.V2).validates(_ -> Verdict.allow()));
         assertThat(Json.list(client.get(AdmissionPhase.DEFAULT.kind(), CONFIGURATION), "webhooks"))
                 .isEmpty();
     }
 
     @Test
     void aSecondInstallationWithTheSameNameTakesNothingOver() {
-        start(SERVER, AdmissionWebhook.of(Websites.V2).validates(request -> Verdict.allow()));
+        start(SERVER, AdmissionWebhook.of(Websites.V2).validates(_ -> Verdict.allow()));
         int writes = cluster.mutationsByOperator().size();
         var second = start(SERVER.namespace("kube-public"), WEBHOOK);
         assertThat(second.ready()).isFalse();
@@ -356,7 +356,7 @@ class AdmissionInSimulationTest {
     void objectsOfAnotherVersionAreConvertedForTheWebhook() {
         var conversions = ConversionReviews.of(List.of(Websites.CONVERSION));
         cluster.server().admission(WEBHOOK);
-        cluster.server().webhooks((config, review) -> conversions.answer(review));
+        cluster.server().webhooks((_, review) -> conversions.answer(review));
         cluster.apply(
                 "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + Websites.CRD.name(),
                 ConversionWebhookManager.declared(SERVER.converting(Websites.CONVERSION), Websites.CRD)

@@ -206,7 +206,7 @@ class AdmissionOnClustersIT {
             user.assertOnlySpecsAreBlocked();
         } finally {
             for (RunningOperator replica : replicas) {
-                boolean unused = replica.stop(Duration.ZERO);
+                boolean _ = replica.stop(Duration.ZERO);
             }
         }
     }
@@ -243,7 +243,7 @@ class AdmissionOnClustersIT {
                     assertThatThrownBy(() -> limited.find(kind, SECRET)).hasMessageContaining("403");
                 }
             } finally {
-                boolean unused = running.stop(Duration.ZERO);
+                boolean _ = running.stop(Duration.ZERO);
             }
         }
     }
@@ -261,7 +261,7 @@ class AdmissionOnClustersIT {
     private static boolean opened(TcpProxy balancer, InetSocketAddress front, InetSocketAddress target) {
         try {
             return balancer.open("apiserver", "second", front, target).equals(front);
-        } catch (UncheckedIOException stillInUse) {
+        } catch (UncheckedIOException _) {
             return false;
         }
     }
@@ -303,7 +303,7 @@ class AdmissionOnClustersIT {
         try {
             return direct.post("https://" + replica + "/validate", host, authority, review)
                     .contains("allowed");
-        } catch (IOException otherAuthority) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -65,8 +65,8 @@ final class WebsiteAdmission {
         return Operator.named(NAME)
                 .crd(server.conversions().isEmpty() ? Crd.hub(Websites.V2) : Websites.CRD)
                 .controller(Controller.of(Websites.V2)
-                        .reconcile(seen -> Plan.of(new Websites.Status(1)))
-                        .cleanup(FINALIZER, seen -> Plan.withoutStatus()))
+                        .reconcile(_ -> Plan.of(new Websites.Status(1)))
+                        .cleanup(FINALIZER, _ -> Plan.withoutStatus()))
                 .leaderElection(LeaderElection.lease(NAME))
                 .webhookServer(server)
                 .admission(WEBHOOK);

@@ -32,7 +32,7 @@ final class Choices {
         edits.put(
                 name,
                 () -> values.merge(name, 1 + random.nextInt(options.length - 1), (a, b) -> (a + b) % options.length));
-        return options[values.computeIfAbsent(name, any -> random.nextInt(options.length))];
+        return options[values.computeIfAbsent(name, _ -> random.nextInt(options.length))];
     }
 
     /** A member with one of the values, or nothing. */
@@ -49,9 +49,9 @@ final class Choices {
 
     /** Some of the items, in some order. */
     String[] some(String name, String... items) {
-        List<Integer> order = orders.computeIfAbsent(name, any -> new ArrayList<>());
+        List<Integer> order = orders.computeIfAbsent(name, _ -> new ArrayList<>());
         if (!edits.containsKey(name) && order.isEmpty()) {
-            IntStream.range(0, random.nextInt(2 * items.length)).forEach(any -> edit(order, items.length));
+            IntStream.range(0, random.nextInt(2 * items.length)).forEach(_ -> edit(order, items.length));
         }
         edits.put(name, () -> edit(order, items.length));
         return order.stream().map(index -> items[index]).toArray(String[]::new);
@@ -89,7 +89,7 @@ final class Choices {
     void change() {
         var all = List.copyOf(edits.values());
         IntStream.rangeClosed(0, random.nextInt(all.size() / 2 + 1))
-                .forEach(any -> all.get(random.nextInt(all.size())).run());
+                .forEach(_ -> all.get(random.nextInt(all.size())).run());
     }
 
     /** An object of the members that are not empty. */

@@ -38,7 +38,7 @@ class GeneratedPlansIT {
                 assertThat(await(operator::ready)).isTrue();
                 real.run(seeds);
             } finally {
-                var unused = operator.stop(Duration.ofSeconds(10));
+                var _ = operator.stop(Duration.ofSeconds(10));
             }
         }
         real.assertNoDifference();

@@ -187,7 +187,7 @@ final class PlanTrial {
             Expected right = expected.get(sequence.seed());
             if (sequence.steps().get(step).foreign()) {
                 // the event about the other client's write may still be on its way
-                var unused = await.test(() -> difference(sequence, step, right).isEmpty());
+                var _ = await.test(() -> difference(sequence, step, right).isEmpty());
             }
             difference(sequence, step, right).ifPresent(what -> {
                 running.remove(sequence.seed());

@@ -50,7 +50,7 @@ class ConversionInProcessTest {
     }
 
     private void answer(UnaryOperator<String> spoiled) {
-        server.webhooks((config, review) -> {
+        server.webhooks((_, review) -> {
             asked.add(Json.list(Json.parse(review), "request", "objects").size());
             return spoiled.apply(reviews.answer(review));
         });
@@ -146,7 +146,7 @@ class ConversionInProcessTest {
 
     @Test
     void aWebhookThatIsAwayIsNamed() {
-        server.webhooks((config, review) -> {
+        server.webhooks((config, _) -> {
             throw new IOException("nobody at " + Json.text(config, "service", "name"));
         });
         assertThatThrownBy(() -> client.create(V1, "default", website("a", "{}"), "test"))

@@ -62,7 +62,7 @@ class MountedCertificateTest {
                     sim.client(cluster.server().as(SimCluster.OPERATOR)),
                     sim.scheduler(),
                     List.of(Websites.CRD),
-                    answers -> new Listener(served));
+                    _ -> new Listener(served));
             sim.pass(RELOAD);
             assertThat(webhook.ready()).isFalse();
             assertThat(webhook.problems()).singleElement().asString().contains("tls.crt does not exist");

@@ -92,7 +92,7 @@ class MovedValuesTest {
         upgrade(
                 Narrow.class,
                 2,
-                patch -> ApiResponse.of(500, "{\"kind\":\"Status\",\"message\":\"failed calling webhook\"}"));
+                _ -> ApiResponse.of(500, "{\"kind\":\"Status\",\"message\":\"failed calling webhook\"}"));
 
         assertThat(listReasons()).containsExactly("Reconciled");
     }
@@ -153,13 +153,13 @@ class MovedValuesTest {
         var conversion =
                 Conversion.hub(kind("v2", hub)).spoke(V1, spec -> copy(spec, hub), spec -> copy(spec, Wide.class));
         var reviews = ConversionReviews.of(List.of(conversion));
-        server.webhooks((config, review) -> reviews.answer(review));
+        server.webhooks((_, review) -> reviews.answer(review));
         Operator operator = Operator.named("notes")
                 .crd(crd(hub, revision))
                 .crdPolicy(CrdPolicy.CHECK)
                 .webhookServer(
                         ConversionServer.at(URL, "notes").namespace("default").converting(conversion))
-                .controller(Controller.of(kind("v2", hub)).reconcile(seen -> Plan.of(new Status(revision))));
+                .controller(Controller.of(kind("v2", hub)).reconcile(_ -> Plan.of(new Status(revision))));
         var admitting = new KubeApi() {
             @Override
             public ApiResponse send(ApiRequest request) {

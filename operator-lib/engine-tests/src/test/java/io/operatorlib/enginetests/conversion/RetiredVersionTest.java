@@ -45,7 +45,7 @@ class RetiredVersionTest {
     void createInTheOldVersion() throws InterruptedException {
         sim.allowRepeatedEffects();
         var reviews = ConversionReviews.of(List.of(Websites.CONVERSION));
-        server.webhooks((config, review) -> reviews.answer(review));
+        server.webhooks((_, review) -> reviews.answer(review));
         run(retirement.first());
         retirement.apply(V1, "gitops", "size: 1");
         run(retirement.first());
@@ -109,7 +109,7 @@ class RetiredVersionTest {
         client.mergePatch(
                 Retirement.CRDS,
                 Retirement.CRD,
-                Json.parse(crd.serving(spoke -> false).json()),
+                Json.parse(crd.serving(_ -> false).json()),
                 "webhook");
         var migration = new MetadataMigration(
                 server.as(Caller.ADMIN),

@@ -53,8 +53,7 @@ class UnreadyAddressesTest {
     private void startReplica() {
         var server = ConversionServer.behindService("web").namespace("default").converting(Websites.CONVERSION);
         world.sim.process("replica", () -> world.server.as(Caller.user("replica", Caller.MASTERS)), ports -> {
-            var unused =
-                    new UnreadyAddresses(ports.environment().kubeApi(), ports.scheduler(), server, ready::get).start();
+            var _ = new UnreadyAddresses(ports.environment().kubeApi(), ports.scheduler(), server, ready::get).start();
         });
     }
 

@@ -197,7 +197,7 @@ final class WebhookTrial {
                             "{\"apiVersion\":\"demo.operatorlib.io/v1\",\"kind\":\"Website\",\"metadata\":"
                                     + "{\"generateName\":\"try-\"},\"spec\":{\"motto\":\"wow\"}}"));
             return true;
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return false;
         }
     }

@@ -46,7 +46,7 @@ class BypassesTest {
 
     private static void start(Operator operator) {
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, ports -> operator);
+            var cluster = SimCluster.running(sim, _ -> operator);
             sim.pass(MINUTE);
             cluster.create(APP, "a", new Spec(5));
         }
@@ -64,7 +64,7 @@ class BypassesTest {
     @Test
     void aValidatedKindIsScaledOnlyIfItsAuthorHasLeftThatToTheSchema() {
         var operator = operate(SCALED).webhookServer(ConversionServer.behindService("apps"));
-        var webhook = AdmissionWebhook.of(APP).validates(request -> Verdict.allow());
+        var webhook = AdmissionWebhook.of(APP).validates(_ -> Verdict.allow());
 
         assertThatThrownBy(() -> start(operator.admission(webhook))).hasStackTraceContaining("add .exceptScale()");
         start(operator.admission(webhook.exceptScale()));

@@ -142,7 +142,7 @@ class CrdFromManifestTest implements ConversionContract {
     void aControllerDoesNotStartWithoutAPlaceForItsStatus() {
         Operator operator = Operator.named("pools")
                 .crd(Crd.fromManifest(FIRST.replace("{status: {}}", "{}"), V1))
-                .controller(Controller.of(V1).reconcile(seen -> Plan.of(new Status(1))));
+                .controller(Controller.of(V1).reconcile(_ -> Plan.of(new Status(1))));
         try (var sim = Sim.seeded(1)) {
             var api = SimCluster.in(sim, SimCluster.OPERATOR).server().as(SimCluster.OPERATOR);
             assertThatThrownBy(() -> operator.start(OperatorEnvironment.of(api, sim.scheduler())))
@@ -243,7 +243,7 @@ class CrdFromManifestTest implements ConversionContract {
                     Json.parse("{apiVersion: 'example.com/v1', kind: Pool, metadata: {name: a}, spec: {size: 3}}")
                             .toString());
             var reviews = ConversionReviews.of(List.of(conversion()));
-            cluster.server().webhooks((config, review) -> reviews.answer(review));
+            cluster.server().webhooks((_, review) -> reviews.answer(review));
             Operator operator = converting(Crd.fromManifest(THIRD, V2).revision(3))
                     .controller(Controller.of(V2)
                             .reconcile(seen -> Plan.of(new Status(seen.spec().replicas()))));

@@ -88,7 +88,7 @@ final class CrdTrialRun {
     private void create(String version, String name) {
         try {
             client.create(at(version), "default", manifest(name), "trial");
-        } catch (KubeApi.NoReplyException unanswered) {
+        } catch (KubeApi.NoReplyException _) {
             try {
                 client.create(at(version), "default", manifest(name), "trial");
             } catch (ApiException e) {
@@ -189,7 +189,7 @@ final class CrdTrialRun {
     private JsonObject read(String version) {
         try {
             return client.get(at(version), key());
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return new JsonObject();
         }
     }

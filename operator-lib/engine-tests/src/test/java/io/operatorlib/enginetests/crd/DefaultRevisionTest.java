@@ -54,7 +54,7 @@ class DefaultRevisionTest {
             for (int replicas : List.of(1, 2)) {
                 var running = release.start(
                         OperatorEnvironment.of(sim.client(cluster.server().as(SimCluster.OPERATOR)), sim.scheduler()));
-                cluster.edit(Websites.V2, "a", spec -> new Websites.Site(replicas, List.of(), null));
+                cluster.edit(Websites.V2, "a", _ -> new Websites.Site(replicas, List.of(), null));
                 sim.pass(Duration.ofSeconds(30));
 
                 assertThat(running.problems()).isEmpty();

@@ -39,7 +39,7 @@ class DefaultStatusTest {
     private static final Kind<Spec, Status> APP = kind(Status.class);
     private static final String CRD = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/apps.example.com";
     private static final Operator IDLE = Operator.named("apps").crd(Crd.hub(APP));
-    private static final Operator APPS = IDLE.controller(Controller.of(APP).reconcile(seen -> Plan.of(new Status(1))));
+    private static final Operator APPS = IDLE.controller(Controller.of(APP).reconcile(_ -> Plan.of(new Status(1))));
 
     private static <T> Kind<Spec, T> kind(Class<T> status) {
         return Kind.of("example.com", "v1", "App", Spec.class, status);

@@ -103,7 +103,7 @@ class HeldSpecsTest {
     /** The API server uses this conversion from now on. */
     private Operator operator(Conversion<?, ?> conversion, int revision) {
         var reviews = ConversionReviews.of(List.of(conversion));
-        world.server.webhooks((config, review) -> reviews.answer(review));
+        world.server.webhooks((_, review) -> reviews.answer(review));
         Crd crd = Crd.hub(conversion.hub()).revision(revision);
         for (Kind<?, ?> spoke : conversion.spokes()) {
             crd = crd.spoke(CrdVersion.of(spoke));

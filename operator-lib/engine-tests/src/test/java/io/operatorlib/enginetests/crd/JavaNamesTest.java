@@ -181,7 +181,7 @@ class JavaNamesTest {
         store(SHOP, "{}", STORED);
 
         RunningOperator running = start(Operator.named("sites")
-                .controller(Controller.of(SITE).owns(SHOP).reconcile(seen -> Plan.withoutStatus())));
+                .controller(Controller.of(SITE).owns(SHOP).reconcile(_ -> Plan.withoutStatus())));
 
         assertThat(running.problems()).isEmpty();
         assertThat(running.ready()).isTrue();
@@ -196,7 +196,7 @@ class JavaNamesTest {
         RunningOperator running = start(Operator.named("sites")
                 .controller(Controller.of(SITE)
                         .owns(kind("Child", BeanStatus.class, Void.class))
-                        .reconcile(seen -> Plan.withoutStatus())));
+                        .reconcile(_ -> Plan.withoutStatus())));
 
         assertThat(running.ready()).isFalse();
         assertThat(running.problems().toString()).contains("spec.publicUrl", "@JsonAlias");

@@ -143,7 +143,7 @@ class StorageMigrationTest {
             crashing.last = kills < KILLS ? crashing.patches.get() + 1 + OBJECTS / (KILLS + 2) : Long.MAX_VALUE;
             try {
                 report = new StorageMigration(crashing, scheduler, "operator").run(AFTER);
-            } catch (Killed e) {
+            } catch (Killed _) {
                 kills++;
             }
         }
@@ -288,7 +288,7 @@ class StorageMigrationTest {
                             Json.parse("{\"metadata\":{\"name\":\"a\"},\"spec\":{\"number\":1}}"),
                             "user");
             sim.operator(() -> server.as(Caller.ADMIN), ports -> {
-                var unused = Operator.named("operator").crd(AFTER).start(ports.environment());
+                var _ = Operator.named("operator").crd(AFTER).start(ports.environment());
             });
 
             sim.eventually(

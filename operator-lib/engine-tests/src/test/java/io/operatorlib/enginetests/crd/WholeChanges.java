@@ -19,41 +19,33 @@ final class WholeChanges {
                 trial(
                         "BREAKING!",
                         "scope: changed from Namespaced to Cluster",
-                        crd -> {},
+                        _ -> {},
                         crd -> spec(crd).addProperty("scope", "Cluster")),
                 trial(
                         "BREAKING!",
                         "names.kind: changed from K to Other",
-                        crd -> {},
+                        _ -> {},
                         crd -> names(crd).addProperty("kind", "Other")),
                 trial(
                         "RISKY",
                         "names.singular: changed from \"k\" to \"one\"",
-                        crd -> {},
+                        _ -> {},
                         crd -> names(crd).addProperty("singular", "one")),
                 trial(
                         "RISKY",
                         "names.listKind: changed from \"KList\" to \"Ks\"",
-                        crd -> {},
+                        _ -> {},
                         crd -> names(crd).addProperty("listKind", "Ks")),
-                trial("SAFE", "names.shortNames: zz added", crd -> {}, crd -> set(names(crd), "shortNames", "['zz']")),
-                trial(
-                        "RISKY",
-                        "names.shortNames: yy removed",
-                        crd -> set(names(crd), "shortNames", "['yy']"),
-                        crd -> {}),
-                trial(
-                        "SAFE",
-                        "names.categories: all added",
-                        crd -> {},
-                        crd -> set(names(crd), "categories", "['all']")),
+                trial("SAFE", "names.shortNames: zz added", _ -> {}, crd -> set(names(crd), "shortNames", "['zz']")),
+                trial("RISKY", "names.shortNames: yy removed", crd -> set(names(crd), "shortNames", "['yy']"), _ -> {}),
+                trial("SAFE", "names.categories: all added", _ -> {}, crd -> set(names(crd), "categories", "['all']")),
                 trial(
                         "RISKY",
                         "names.categories: all removed",
                         crd -> set(names(crd), "categories", "['all']"),
-                        crd -> {}),
-                trial("SAFE", "v1: deprecated", crd -> {}, crd -> first(crd).addProperty("deprecated", true)),
-                trial("SAFE", "v1: no longer deprecated", crd -> first(crd).addProperty("deprecated", true), crd -> {}),
+                        _ -> {}),
+                trial("SAFE", "v1: deprecated", _ -> {}, crd -> first(crd).addProperty("deprecated", true)),
+                trial("SAFE", "v1: no longer deprecated", crd -> first(crd).addProperty("deprecated", true), _ -> {}),
                 trial("SAFE", "v1: deprecation warning changed", WholeChanges::deprecated, crd -> {
                     deprecated(crd);
                     first(crd).addProperty("deprecationWarning", "use v2");
@@ -61,15 +53,15 @@ final class WholeChanges {
                 trial(
                         "BREAKING!",
                         "v1: status subresource removed",
-                        crd -> {},
+                        _ -> {},
                         crd -> first(crd).remove("subresources")),
                 trial(
                         "RISKY",
                         "v1: status subresource added: a status that is written with the spec is ignored",
                         crd -> first(crd).remove("subresources"),
-                        crd -> {}),
-                trial("SAFE", "v1: can be scaled", crd -> {}, crd -> scaled(crd, ".status.n")),
-                trial("BREAKING!", "v1: can no longer be scaled", crd -> scaled(crd, ".status.n"), crd -> {}),
+                        _ -> {}),
+                trial("SAFE", "v1: can be scaled", _ -> {}, crd -> scaled(crd, ".status.n")),
+                trial("BREAKING!", "v1: can no longer be scaled", crd -> scaled(crd, ".status.n"), _ -> {}),
                 trial(
                         "RISKY",
                         "v1: scaled by other fields: changed from",
@@ -78,7 +70,7 @@ final class WholeChanges {
                 trial(
                         "SAFE",
                         "v1: kubectl get shows other columns",
-                        crd -> {},
+                        _ -> {},
                         crd -> set(
                                 first(crd),
                                 "additionalPrinterColumns",
@@ -86,17 +78,17 @@ final class WholeChanges {
                 trial(
                         "SAFE",
                         "v1: selectable by .spec.f",
-                        crd -> {},
+                        _ -> {},
                         crd -> set(first(crd), "selectableFields", "[{'jsonPath':'.spec.f'}]")),
                 trial(
                         "BREAKING!",
                         "v1: no longer selectable by .spec.f",
                         crd -> set(first(crd), "selectableFields", "[{'jsonPath':'.spec.f'}]"),
-                        crd -> {}),
+                        _ -> {}),
                 trial(
                         "RISKY",
                         "conversion: the versions are converted by a webhook",
-                        crd -> {},
+                        _ -> {},
                         crd -> webhook(crd, 443)),
                 of(
                         "BREAKING",

@@ -64,7 +64,7 @@ class ActionClientTest {
 
     @Test
     void itReadsAndWritesTypedObjectsWithPreconditions() {
-        world.start(operator((action, seen, context) -> {
+        world.start(operator((_, seen, context) -> {
             ActionClient client = context.client();
             assertThat(client.get(V1ConfigMap.class, TOKEN)).isEmpty();
             V1ConfigMap first = client.create(token(seen));
@@ -98,7 +98,7 @@ class ActionClientTest {
     void theNextObservationShowsItsWritesAlthoughWatchesAreFrozenAndTheActionFailed() {
         var runs = new AtomicInteger();
         var frozen = new ApiFault.FreezeWatches();
-        world.start(operator((action, seen, context) -> {
+        world.start(operator((_, seen, context) -> {
             runs.incrementAndGet();
             world.schedulerOfOperator().sleep(Duration.ofSeconds(10));
             context.client().create(token(seen));
@@ -122,7 +122,7 @@ class ActionClientTest {
                 403,
                 "Forbidden",
                 Duration.ZERO));
-        world.start(operator((action, seen, context) -> context.client().create(token(seen))));
+        world.start(operator((_, seen, context) -> context.client().create(token(seen))));
         world.sim.pass(World.SOON);
         assertThat(world.condition("hello", "Reconciled")).isEqualTo("False Forbidden");
     }
@@ -130,10 +130,10 @@ class ActionClientTest {
     @Test
     void aFormerLeaderCannotWriteEvenIfItIgnoresTheInterrupt() {
         var refusals = new ArrayList<RuntimeException>();
-        world.start(operator((action, seen, context) -> {
+        world.start(operator((_, seen, context) -> {
                     try {
                         world.schedulerOfOperator().sleep(Duration.ofMinutes(30));
-                    } catch (InterruptedException ignored) {
+                    } catch (InterruptedException _) {
                         try {
                             context.client().create(token(seen));
                         } catch (RuntimeException e) {
@@ -153,7 +153,7 @@ class ActionClientTest {
     @Test
     void declaredVerbsAreInTheRoles() {
         var options = ControllerOptions.of(World.GREETING);
-        assertThat(operator((action, seen, context) -> {})
+        assertThat(operator((_, _, _) -> {})
                         .options(options.actionsMay(V1Secret.class, "get", "create"))
                         .rbacManifests())
                 .contains("resources: [secrets]\n  verbs: [get, create]");

@@ -30,7 +30,7 @@ class DeadlineTest {
                 .owns(V1ConfigMap.class)
                 .workers(1)
                 .deadline(DEADLINE)
-                .handles(Pump.class, Duration.ofSeconds(5), (act, seen, context) -> behave(world, act.text()))
+                .handles(Pump.class, Duration.ofSeconds(5), (act, _, _) -> behave(world, act.text()))
                 .reconcile(seen -> {
                     behave(world, String.valueOf(seen.spec().text()));
                     return plan(seen);
@@ -73,7 +73,7 @@ class DeadlineTest {
     private static void hang(World world) {
         try {
             world.schedulerOfOperator().sleep(Duration.ofSeconds(1));
-        } catch (InterruptedException ignored) {
+        } catch (InterruptedException _) {
             // as some do
         }
     }
@@ -145,7 +145,7 @@ class DeadlineTest {
                     .handles(
                             Pump.class,
                             Duration.ofMinutes(1),
-                            (act, seen, context) -> world.schedulerOfOperator().sleep(Duration.ofSeconds(20)))
+                            (_, _, _) -> world.schedulerOfOperator().sleep(Duration.ofSeconds(20)))
                     .reconcile(DeadlineTest::plan));
             world.greet("hello", "pump gently");
             world.settle("hello");
@@ -210,7 +210,7 @@ class DeadlineTest {
                 try {
                     stopped[1] = world.running.get(0).stop(Duration.ofSeconds(20));
                     stopped[0] = true;
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
             });

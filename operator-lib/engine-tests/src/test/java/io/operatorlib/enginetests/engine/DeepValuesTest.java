@@ -189,7 +189,7 @@ class DeepValuesTest {
                     seen.status().ifPresent(status -> cleaned.add("size " + status.size()));
                     return Plan.withoutStatus();
                 })
-                .reconcile(seen -> Plan.of(new Status(7, null))));
+                .reconcile(_ -> Plan.of(new Status(7, null))));
         patch(APPS + "/a/status", "{\"status\":{\"details\":" + DEEP + "}}");
         cluster.delete(APPS + "/a");
         settle();
@@ -252,7 +252,7 @@ class DeepValuesTest {
                         APP,
                         spec -> new Old(spec.size(), spec.settings()),
                         old -> new Spec(old.count(), old.options()))));
-        cluster.server().webhooks((config, review) -> reviews.answer(review));
+        cluster.server().webhooks((_, review) -> reviews.answer(review));
         cluster.create(Json.parse(Crd.hub(OLD)
                 .spoke(CrdVersion.of(APP))
                 .convertedBy(ConversionWebhook.url("https://apps.invalid"))
@@ -268,9 +268,9 @@ class DeepValuesTest {
 
     private static JsonObject admit(AdmissionPhase phase, String operation, String object, String old) {
         var reviews = new AdmissionReviews(List.of(AdmissionWebhook.of(APP)
-                .labels(any -> Map.of())
-                .validates(any -> Verdict.allow())
-                .validatesDeletion(any -> Verdict.allow())));
+                .labels(_ -> Map.of())
+                .validates(_ -> Verdict.allow())
+                .validatesDeletion(_ -> Verdict.allow())));
         String review = """
                 {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {"uid": "1", "operation": "%s",
                  "kind": {"group": "example.com", "version": "v1", "kind": "App"}, "object": %s, "oldObject": %s}}

@@ -109,7 +109,7 @@ class EngineUnderFaultsTest {
                 if (owner.isPresent() && !owners.contains(owner.get())) {
                     try {
                         client.delete(MAPS, Json.key(page), DeleteOptions.DEFAULT.uid(Json.uid(page)));
-                    } catch (ApiException e) {
+                    } catch (ApiException _) {
                         // another one bears the name by now
                     }
                 }
@@ -121,7 +121,7 @@ class EngineUnderFaultsTest {
             boolean there = world.greeting(name).isPresent();
             if (there && random.nextInt(4) == 0) {
                 world.deleteGreeting(name);
-                world.map(name + "-page").ifPresent(page -> world.deleteMap(name + "-page"));
+                world.map(name + "-page").ifPresent(_ -> world.deleteMap(name + "-page"));
             } else if (there) {
                 world.patchGreeting(name, "{'spec':{'text':'text " + ++edits + "'}}");
             } else {

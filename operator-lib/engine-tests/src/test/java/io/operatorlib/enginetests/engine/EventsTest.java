@@ -143,7 +143,7 @@ class EventsTest {
             try (var world = new World()) {
                 world.start(Operator.named(name)
                         .controller(Controller.of(World.GREETING)
-                                .reconcile(seen ->
+                                .reconcile(_ ->
                                         Plan.of(new GreetingStatus(0)).event("Grüße".repeat(25), "ü€😀".repeat(200)))));
                 world.greet("hello", "a");
                 world.settle("hello");
@@ -199,7 +199,7 @@ class EventsTest {
             Caller greeter = Caller.user("greeter");
             var use = world.server.roleUse(greeter);
             world.sim.operator(() -> world.server.as(greeter), ports -> {
-                var unused = Operator.named("greeter").controller(warning()).start(ports.environment());
+                var _ = Operator.named("greeter").controller(warning()).start(ports.environment());
             });
             world.greet("hello", "a");
             for (String page : List.of("a", "b", "a")) {

@@ -75,7 +75,7 @@ class ExactValuesTest {
                     settings.get("retentionBytes").getAsLong()));
         });
         var cluster = SimCluster.running(
-                sim, ports -> Operator.named("apps").crd(Crd.hub(kind)).controller(controller));
+                sim, _ -> Operator.named("apps").crd(Crd.hub(kind)).controller(controller));
         sim.pass(MINUTE);
 
         cluster.create("/apis/example.com/v1/namespaces/default/apps", """
@@ -93,7 +93,7 @@ class ExactValuesTest {
         List<Integer> seenBytes = new ArrayList<>();
         var cluster = SimCluster.running(
                 sim,
-                ports -> Operator.named("apps").controller(Controller.of(APP).reconcile(seen -> {
+                _ -> Operator.named("apps").controller(Controller.of(APP).reconcile(seen -> {
                     seenBytes.add(seen.spec().bytes());
                     return Plan.of(new Status(seen.spec().bytes()));
                 })));
@@ -142,7 +142,7 @@ class ExactValuesTest {
                             return Verdict.allow()
                                     .denyIf(request.spec().bytes() < former, "spec.bytes", "cannot shrink");
                         })
-                        .validatesDeletion(request -> Verdict.allow()));
+                        .validatesDeletion(_ -> Verdict.allow()));
     }
 
     private SimCluster installBesideStoredNumber(Operator operator) {
@@ -164,7 +164,7 @@ class ExactValuesTest {
 
     private <T> SimCluster run(Kind<Spec, T> kind, Controller<Spec, T> controller) {
         var cluster = SimCluster.running(
-                sim, ports -> Operator.named("apps").crd(Crd.hub(kind)).controller(controller));
+                sim, _ -> Operator.named("apps").crd(Crd.hub(kind)).controller(controller));
         cluster.create(kind, "a", new Spec(1));
         sim.pass(MINUTE);
         return cluster;
@@ -219,7 +219,7 @@ class ExactValuesTest {
 
         SimCluster cluster = run(
                 kind,
-                Controller.of(kind).reconcile(seen -> Plan.of(new Members(Collections.singletonMap("first", null)))));
+                Controller.of(kind).reconcile(_ -> Plan.of(new Members(Collections.singletonMap("first", null)))));
 
         assertFailed(cluster, "roles.first: a null in a map");
     }
@@ -231,7 +231,7 @@ class ExactValuesTest {
         var ours = Kind.of("other.example.com", "v1", "Quota", Spec.class, Status.class);
         List<Integer> seenBytes = new ArrayList<>();
         var controller = Controller.of(APP)
-                .referencesLocal(ours, app -> Set.of("q"))
+                .referencesLocal(ours, _ -> Set.of("q"))
                 .reconcile(seen -> {
                     seen.watched(ours)
                             .forEach(quota -> seenBytes.add(quota.spec().bytes()));
@@ -239,7 +239,7 @@ class ExactValuesTest {
                 });
         var cluster = SimCluster.running(
                 sim,
-                ports -> Operator.named("apps")
+                _ -> Operator.named("apps")
                         .crd(Crd.hub(APP))
                         .crd(Crd.hub(theirs))
                         .controller(controller));

@@ -55,8 +55,8 @@ class ExternalStateTest {
 
     private static Controller<GreetingSpec, GreetingStatus> observing(Tank tank, List<ExternalState<Water>> seen) {
         return Controller.of(World.GREETING)
-                .polls(Water.class, INTERVAL, any -> tank.look())
-                .handles(Pump.class, (act, from, context) -> {
+                .polls(Water.class, INTERVAL, _ -> tank.look())
+                .handles(Pump.class, (act, _, _) -> {
                     tank.world.schedulerOfOperator().sleep(Duration.ofMillis(100));
                     if (act instanceof Pump.Add add) {
                         tank.level += add.amount();
@@ -158,7 +158,7 @@ class ExternalStateTest {
             var tank = new Tank(world);
             var seen = new ArrayList<ExternalState<Temperature>>();
             var controller = observing(tank, new ArrayList<>())
-                    .polls(Temperature.class, Duration.ofHours(1), any -> new Temperature(20));
+                    .polls(Temperature.class, Duration.ofHours(1), _ -> new Temperature(20));
             world.start(controller.reconcile(from -> {
                 seen.add(from.externalState(Temperature.class));
                 int level = from.externalState(Water.class)
@@ -288,12 +288,12 @@ class ExternalStateTest {
                 var actions = new AtomicInteger();
                 var finalizer = "demo.operatorlib.io/tank";
                 world.start(Controller.of(World.GREETING)
-                        .polls(Water.class, INTERVAL, any -> new Water(1))
-                        .handles(Pump.class, (act, from, context) -> actions.incrementAndGet())
-                        .reconcile(from -> Plan.of(new GreetingStatus(0)))
+                        .polls(Water.class, INTERVAL, _ -> new Water(1))
+                        .handles(Pump.class, (_, _, _) -> actions.incrementAndGet())
+                        .reconcile(_ -> Plan.of(new GreetingStatus(0)))
                         .cleanup(
                                 finalizer,
-                                from -> Plan.<GreetingStatus>withoutStatus().run(new Pump.Add(1))));
+                                _ -> Plan.<GreetingStatus>withoutStatus().run(new Pump.Add(1))));
                 world.greet("hello", "hi");
                 world.sim.pass(Duration.ofSeconds(10));
                 world.sim.begin(fault);

@@ -139,7 +139,7 @@ class IncompleteReadsTest {
         }
         var operator = Operator.named("tasks")
                 .controller(Controller.of(TASK)
-                        .referencesLocal(POOL, task -> Set.of("a"))
+                        .referencesLocal(POOL, _ -> Set.of("a"))
                         .reconcile(this::reconcile));
         cluster.operator(ports -> operator.start(ports.environment()));
         sim.pass(Duration.ofSeconds(10));

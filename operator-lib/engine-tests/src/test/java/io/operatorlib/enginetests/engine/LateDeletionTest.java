@@ -40,13 +40,11 @@ class LateDeletionTest {
     void aCleanupDoesNotRunAgainForAResourceThatIsGone() {
         var drops = new AtomicInteger();
         var controller = Controller.of(World.GREETING)
-                .handles(DropUser.class, (action, seen, context) -> drops.incrementAndGet())
+                .handles(DropUser.class, (_, _, _) -> drops.incrementAndGet())
                 .cleanup(
                         "example.com/user",
-                        seen -> Plan.of(new GreetingStatus(0))
-                                .run(new DropUser())
-                                .forget("user"))
-                .reconcile(seen -> Plan.of(new GreetingStatus(1)).remember("user", "a"));
+                        _ -> Plan.of(new GreetingStatus(0)).run(new DropUser()).forget("user"))
+                .reconcile(_ -> Plan.of(new GreetingStatus(1)).remember("user", "a"));
         lateEvents = "DELETED";
 
         effectsWhileItsDeletionIsLate(controller, world -> world.deleteGreeting("hello"));

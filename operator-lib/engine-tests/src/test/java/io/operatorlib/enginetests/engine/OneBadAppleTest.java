@@ -125,7 +125,7 @@ class OneBadAppleTest {
     private static void sleepAndDoNotHeed(World world) {
         try {
             world.schedulerOfOperator().sleep(Duration.ofSeconds(1));
-        } catch (InterruptedException ignored) {
+        } catch (InterruptedException _) {
             // as some do
         }
     }

@@ -89,7 +89,7 @@ class PlainStatusTest {
         assertAtRest();
 
         cluster.patch(PATH + "/status", "{\"status\": {\"foreign\": 1}}");
-        cluster.edit(TOPIC, "a", spec -> new TopicSpec(2));
+        cluster.edit(TOPIC, "a", _ -> new TopicSpec(2));
         sim.pass(MINUTE);
         assertThat(status().toString())
                 .contains("partitions: 2", "foreign", time)
@@ -115,7 +115,7 @@ class PlainStatusTest {
         start(
                 OPEN,
                 false,
-                seen -> Plan.of(new TopicStatus(1, List.of(Map.of("type", "Warning"), Map.of("type", "Warning")))));
+                _ -> Plan.of(new TopicStatus(1, List.of(Map.of("type", "Warning"), Map.of("type", "Warning")))));
         assertThat(events()).contains("ConditionRepeated", "plainStatus");
     }
 
@@ -129,7 +129,7 @@ class PlainStatusTest {
         start(
                 ITEMS + OPEN + ", " + item + "}}}",
                 false,
-                seen -> Plan.of(new TopicStatus(1, List.of(Map.of("type", "Accepted", "by", "me"))))
+                _ -> Plan.of(new TopicStatus(1, List.of(Map.of("type", "Accepted", "by", "me"))))
                         .remember("key", "value"));
         assertThat(status())
                 .isEqualTo(Json.parse("{'observedGeneration': 1, 'conditions': [{'type': 'Accepted', 'by': 'me'}]}"));
@@ -146,7 +146,7 @@ class PlainStatusTest {
                         + ", 'required': ['observedGeneration'], 'properties': {'observedGeneration': {'type': 'integer'}}}}}"
             })
     void aCrdThatDropsOrRefusesWhatTheLibraryAddsCausesNoWriteAtRest(String schema) {
-        start(schema, false, seen -> Plan.of(new TopicStatus(0, List.of())).remember("key", "value"));
+        start(schema, false, _ -> Plan.of(new TopicStatus(0, List.of())).remember("key", "value"));
         assertThat(Json.number(0, status(), "observedGeneration")).isEqualTo(1);
         assertAtRest();
     }
@@ -157,7 +157,7 @@ class PlainStatusTest {
         start(
                 OPEN,
                 true,
-                seen -> Plan.of(new TopicStatus(1, List.of(Map.of("type", "Ready", "status", "True"))))
+                _ -> Plan.of(new TopicStatus(1, List.of(Map.of("type", "Ready", "status", "True"))))
                         .condition(Condition.of("Sized", true, "Sized", ""))
                         .run(new CreateTopic()));
         assertThat(condition(0)).isEqualTo(Json.parse("{'type': 'Ready', 'status': 'Unknown'}"));
@@ -191,7 +191,7 @@ class PlainStatusTest {
         sim.pass(MINUTE.multipliedBy(5));
         assertThat(condition(0)).isEqualTo(first);
 
-        cluster.edit(TOPIC, "a", spec -> new TopicSpec(2));
+        cluster.edit(TOPIC, "a", _ -> new TopicSpec(2));
         sim.pass(MINUTE);
         assertThat(Json.text(condition(0), "partitions")).isEqualTo("2");
         assertThat(condition(0).get("lastUpdateTime")).isNotEqualTo(first.get("lastUpdateTime"));
@@ -238,7 +238,7 @@ class PlainStatusTest {
         cluster.create(TOPIC, "a", new TopicSpec(1));
         var operator = Operator.named("topics")
                 .controller(Controller.of(TOPIC)
-                        .handles(CreateTopic.class, (action, seen, context) -> {
+                        .handles(CreateTopic.class, (_, _, _) -> {
                             if (brokerIsDown) {
                                 throw new IOException("the broker is down");
                             }

@@ -90,7 +90,7 @@ class PodCommandsTest {
             ran.add("the Lease has expired");
             try {
                 Objects.requireNonNull(clients.get("poll")).exec(command("role"));
-            } catch (LeadershipLostException e) {
+            } catch (LeadershipLostException _) {
                 ran.add("the poll is fenced");
             }
         };
@@ -103,7 +103,7 @@ class PodCommandsTest {
         setWait = command -> command.waitAtMost(Duration.ofSeconds(40));
         SimCluster cluster = run(elected());
         var timeouts = new HashSet<Duration>();
-        cluster.onExec((pod, command) -> {
+        cluster.onExec((_, command) -> {
             timeouts.add(command.timeout());
             return Optional.empty();
         });
@@ -119,7 +119,7 @@ class PodCommandsTest {
     void underAnElectionAnActionWaitsUntilItsDeadline() {
         SimCluster cluster = run(elected());
         var timeouts = new HashSet<Duration>();
-        cluster.onExec((pod, command) -> {
+        cluster.onExec((_, command) -> {
             if (command.arguments().get(0).equals("role")) {
                 return Optional.of(new CommandResult(0, "replica", ""));
             }
@@ -135,7 +135,7 @@ class PodCommandsTest {
     @Test
     void aLostLeaseEndsTheWaitOfAPoll() {
         SimCluster cluster = run(elected());
-        cluster.onExec((pod, command) -> Optional.empty());
+        cluster.onExec((_, _) -> Optional.empty());
         sim.pass(Duration.ofSeconds(20));
         assertThat(failures).isEmpty();
 
@@ -157,7 +157,7 @@ class PodCommandsTest {
     void aDryRunRunsOnlyTheCommandsOfPolls() throws InterruptedException {
         SimCluster cluster = run(Operator.named("crds")
                 .crd(Crd.hub(KIND))
-                .controller(Controller.of(KIND).reconcile(seen -> Plan.withoutStatus())));
+                .controller(Controller.of(KIND).reconcile(_ -> Plan.withoutStatus())));
         var environment = OperatorEnvironment.of(sim.client(cluster.server().as(Caller.ADMIN)), sim.scheduler());
         assertThat(declared().dryRun(environment, MINUTE))
                 .contains("ACT Server default/db: Promote[]")
@@ -186,19 +186,19 @@ class PodCommandsTest {
         while (sim.elapsed().compareTo(end) < 0) {
             try {
                 sim.scheduler().sleep(Duration.ofSeconds(1));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 sim.note("the handler ignores an interrupt");
             }
         }
     }
 
     private SimCluster run(Operator operator) {
-        SimCluster cluster = SimCluster.running(sim, ports -> operator);
+        SimCluster cluster = SimCluster.running(sim, _ -> operator);
         cluster.apply(POD, """
                 {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "db"}, "spec": {"containers": [{"name": "main", "image": "db"}]}}""");
         cluster.patch(POD + "/status", """
                 {"status": {"containerStatuses": [{"name": "main", "state": {"running": {}}}]}}""");
-        cluster.onExec((pod, command) -> {
+        cluster.onExec((_, command) -> {
             ran.add(command.arguments().get(0));
             return Optional.of(new CommandResult(0, ran.contains("promote") ? "primary" : "replica", ""));
         });
@@ -223,7 +223,7 @@ class PodCommandsTest {
 
     private Operator undeclared() {
         var controller = Controller.of(KIND)
-                .pollsPods(String.class, Duration.ofSeconds(5), MINUTE, (seen, pods) -> {
+                .pollsPods(String.class, Duration.ofSeconds(5), MINUTE, (_, pods) -> {
                     clients.put("poll", pods);
                     try {
                         return pods.exec(command("role")).stdout();
@@ -232,7 +232,7 @@ class PodCommandsTest {
                         throw e;
                     }
                 })
-                .handles(Promote.class, (action, seen, context) -> {
+                .handles(Promote.class, (_, _, context) -> {
                     clients.put("action", context.pods());
                     context.pods().exec(command("prepare"));
                     betweenCommands.run();

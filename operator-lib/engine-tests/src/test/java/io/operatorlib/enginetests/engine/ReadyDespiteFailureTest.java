@@ -29,7 +29,7 @@ class ReadyDespiteFailureTest {
 
     @Test
     void aTestThatThrowsHidesNoFailure() {
-        assertThat(readyWithout("dashboard", failed -> {
+        assertThat(readyWithout("dashboard", _ -> {
                     throw new IllegalStateException("a bug");
                 }))
                 .isEqualTo("Unknown NotReconciled");

@@ -61,8 +61,8 @@ class RepeatedActionsTest {
 
         Controller<GreetingSpec, GreetingStatus> controller() {
             return Controller.of(World.GREETING)
-                    .polls(Accounts.class, INTERVAL, any -> list())
-                    .handles(Change.class, (change, seen, context) -> change(change))
+                    .polls(Accounts.class, INTERVAL, _ -> list())
+                    .handles(Change.class, (change, _, _) -> change(change))
                     .reconcile(seen -> {
                         var accounts = seen.externalState(Accounts.class).known();
                         var plan = Plan.of(new GreetingStatus(

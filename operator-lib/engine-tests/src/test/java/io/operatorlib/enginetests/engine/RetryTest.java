@@ -54,7 +54,7 @@ class RetryTest {
                     .options(ControllerOptions.of(World.GREETING)
                             .retryDelays(Duration.ofSeconds(30), Duration.ofMinutes(3)))
                     .options(ControllerOptions.of(World.GREETING).adoptFieldsOf("former"))
-                    .controller(Controller.of(World.GREETING).reconcile(seen -> {
+                    .controller(Controller.of(World.GREETING).reconcile(_ -> {
                         attempts.add(world.sim.elapsed());
                         throw new IllegalStateException("not yet");
                     })));
@@ -78,7 +78,7 @@ class RetryTest {
                             .start(world.sim.ports().environment()))
                     .hasMessageContaining("but no controller");
             assertThatThrownBy(() -> Operator.named("greeter")
-                            .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()))
+                            .controller(Controller.of(World.GREETING).reconcile(_ -> Plan.withoutStatus()))
                             .options(options.retryDelays(TEN_MINUTES, TEN_MINUTES))
                             .options(options.retryDelays(Duration.ofSeconds(1), TEN_MINUTES))
                             .start(world.sim.ports().environment()))

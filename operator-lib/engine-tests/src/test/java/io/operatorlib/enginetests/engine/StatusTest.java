@@ -65,9 +65,9 @@ class StatusTest {
     void aStatusThatCannotBeWrittenIsReportedInReconciledAndAnEvent() {
         var late = Kind.of("demo.operatorlib.io", "v1", "Late", GreetingSpec.class, Behind.class);
         var refused = Controller.of(late)
-                .reconcile(seen -> Plan.of(new Behind(Duration.ofSeconds(90)))
+                .reconcile(_ -> Plan.of(new Behind(Duration.ofSeconds(90)))
                         .condition(new Condition("Ready", Condition.Status.TRUE, "", "an empty reason")));
-        var unencodable = Controller.of(late).reconcile(seen -> Plan.of(new Behind(Duration.ofSeconds(-90))));
+        var unencodable = Controller.of(late).reconcile(_ -> Plan.of(new Behind(Duration.ofSeconds(-90))));
         for (var controller : List.of(refused, unencodable)) {
             try (var world = new World()) {
                 world.post(
@@ -110,7 +110,7 @@ class StatusTest {
             world.delete("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/greetings.demo.operatorlib.io");
             world.sim.pass(Duration.ofSeconds(1));
             world.post("/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd.toString());
-            world.start(Controller.of(World.GREETING).reconcile(seen -> {
+            world.start(Controller.of(World.GREETING).reconcile(_ -> {
                 throw new IllegalStateException("out of greetings");
             }));
             world.greet("hello", "a");
@@ -137,10 +137,10 @@ class StatusTest {
     void aReasonThatIsASentenceBecomesAPartOfTheMessage() {
         try (var world = new World()) {
             world.start(Controller.of(World.GREETING)
-                    .handles(Refused.class, (action, seen, context) -> {
+                    .handles(Refused.class, (_, _, _) -> {
                         throw new ActionRejectedException("not on Sundays", "closed");
                     })
-                    .reconcile(seen -> Plan.of(new GreetingStatus(0)).run(new Refused())));
+                    .reconcile(_ -> Plan.of(new GreetingStatus(0)).run(new Refused())));
             world.greet("hello", "a");
             world.sim.pass(Duration.ofSeconds(5));
             assertThat(world.condition("hello", "Reconciled")).isEqualTo("False Failed");
@@ -207,7 +207,7 @@ class StatusTest {
     void t5_aReconcilerThatThrowsOrReturnsNullIsAFailedAttemptAndItsKeyComesBack() {
         try (var world = new World()) {
             var calls = new AtomicInteger();
-            world.start(Controller.of(World.GREETING).reconcile(seen -> switch (calls.incrementAndGet()) {
+            world.start(Controller.of(World.GREETING).reconcile(_ -> switch (calls.incrementAndGet()) {
                 case 1 -> throw new IllegalStateException("first");
                 case 2 -> nothing();
                 case 3 -> throw new StackOverflowError();
@@ -229,7 +229,7 @@ class StatusTest {
     void aFailureWhoseWordsDifferEachTimeIsNotTriedAgainWithoutBackOff() {
         try (var world = new World()) {
             var calls = new AtomicInteger();
-            world.start(Controller.of(World.GREETING).reconcile(seen -> {
+            world.start(Controller.of(World.GREETING).reconcile(_ -> {
                 throw new IllegalStateException("number " + calls.incrementAndGet());
             }));
             world.greet("hello", "a");
@@ -241,7 +241,7 @@ class StatusTest {
     @Test
     void anObjectThatCannotBeDecodedIsNamedAndStopsNothingElse() {
         try (var world = new World()) {
-            world.start(Controller.of(World.STRICT).reconcile(seen -> Plan.of(new GreetingStatus(1))));
+            world.start(Controller.of(World.STRICT).reconcile(_ -> Plan.of(new GreetingStatus(1))));
             world.greet("broken", "not a number");
             world.greet("fine", "7");
             world.settle("fine");

@@ -26,7 +26,7 @@ class StopTest {
                 var scheduler = new PreemptedScheduler(ports.scheduler());
                 var running = Operator.named("greeter")
                         .crd(Crd.hub(World.GREETING))
-                        .controller(Controller.of(World.GREETING).reconcile(seen -> {
+                        .controller(Controller.of(World.GREETING).reconcile(_ -> {
                             atWork.incrementAndGet();
                             pause(scheduler, 10);
                             atWork.decrementAndGet();
@@ -37,7 +37,7 @@ class StopTest {
                     try {
                         scheduler.sleep(Duration.ofSeconds(5));
                         afterStop.add(running.stop(Duration.ofSeconds(20)) + ", at work: " + atWork);
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 });
@@ -53,7 +53,7 @@ class StopTest {
     private static void pause(Scheduler scheduler, int seconds) {
         try {
             scheduler.sleep(Duration.ofSeconds(seconds));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -220,7 +220,7 @@ abstract class HubChangeCases implements NarrowingCases, PromotionCases {
             declared.put(name, "edit-" + edit);
             edits.set(edit);
         };
-        var traffic = new MigrationTraffic(SIZES.size() > 1 ? new MigrationCosts(resources)::record : writes -> {});
+        var traffic = new MigrationTraffic(SIZES.size() > 1 ? new MigrationCosts(resources)::record : _ -> {});
         long began = scheduler().nanoTime();
 
         upgrade(converting(notes.promoted()), api -> traffic.until(resources / 2, api));

@@ -118,7 +118,7 @@ class HubChangeIT extends HubChangeCases {
         launch(
                 converting(Operator.named("frozen-notes"), notes.promoted())
                         .admission(AdmissionWebhook.of(notes.v2())
-                                .validates(request -> Verdict.allow().deny("spec", "the notes are frozen")))
+                                .validates(_ -> Verdict.allow().deny("spec", "the notes are frozen")))
                         .controller(Notes.controller(notes.v2())),
                 HubChangeIT::reportCrdsAsReadOnly);
 

@@ -107,7 +107,7 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
     @Override
     String route(Conversion<?, ?> conversion) {
         var reviews = ConversionReviews.of(List.of(conversion));
-        server.webhooks((config, review) -> reviews.answer(review));
+        server.webhooks((_, review) -> reviews.answer(review));
         return "https://notes.invalid:9443";
     }
 
@@ -133,7 +133,7 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
         storeInV1();
         upgrade(operator(notes.first())
                 .controller(Controller.of(notes.v1())
-                        .reconcile(seen -> Plan.of(new Notes.Status(installed().storage(), List.of(), null))
+                        .reconcile(_ -> Plan.of(new Notes.Status(installed().storage(), List.of(), null))
                                 .requeueAfter(Duration.ofSeconds(30)))));
         awaitReconciledIn("v1", "full");
         sim.pass(Duration.ofSeconds(5));
@@ -165,7 +165,7 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
     @ValueSource(ints = {400, 403})
     void aPolicyAgainstWritesInTheOldVersionDoesNotStopTheMigration(int code) throws InterruptedException {
         storeInV1();
-        upgrade(converting(notes.promoted()), admitInV1(request -> ApiResponse.of(code, REFUSAL)));
+        upgrade(converting(notes.promoted()), admitInV1(_ -> ApiResponse.of(code, REFUSAL)));
 
         awaitMigration();
         assertThat(read(notes.v2(), "full", "spec", "text")).isEqualTo("hello");
@@ -215,7 +215,7 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
     void aForeignConversionHoldsOnlyTheResourceWhoseValueItRemoves() throws InterruptedException {
         storeInV1();
         create("zero", "size: 0");
-        server.webhooks((config, review) -> convertCarelessly(Json.object(Json.parse(review), "request")));
+        server.webhooks((_, review) -> convertCarelessly(Json.object(Json.parse(review), "request")));
         Crd crd = notes.promoted().convertedBy(ConversionWebhook.url("https://notes.invalid:9443"));
 
         upgrade(operator(crd).controller(Notes.controller(notes.v2())));
@@ -231,10 +231,10 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
         storeInV1();
         var down = new AtomicBoolean();
         server.webhooks(
-                (config, review) -> down.get() ? "{}" : convertCarelessly(Json.object(Json.parse(review), "request")));
+                (_, review) -> down.get() ? "{}" : convertCarelessly(Json.object(Json.parse(review), "request")));
         upgrade(operator(notes.first())
                 .controller(Controller.of(notes.v1())
-                        .reconcile(seen -> Plan.of(new Notes.Status(installed().storage(), List.of(), null))
+                        .reconcile(_ -> Plan.of(new Notes.Status(installed().storage(), List.of(), null))
                                 .requeueAfter(Duration.ofSeconds(30)))));
         awaitReconciledIn("v1", "full");
         sim.pass(Duration.ofSeconds(5));
@@ -303,14 +303,14 @@ class HubChangeTest extends HubChangeCases implements HoldCases {
         Operator shard = operator(notes.first())
                 .controller(Notes.controller(notes.v1()))
                 .shard(Shard.named("rest").withLabels("!region"));
-        upgrade(shard, any -> api());
+        upgrade(shard, _ -> api());
         awaitReconciledIn("v1", "full");
         stopOperator();
         install(notes.promoted());
 
         upgrade(
                 operator(notes.promoted()).crdPolicy(CrdPolicy.CHECK).controller(Notes.controller(notes.v2())),
-                any -> api());
+                _ -> api());
 
         awaitReconciledIn("v2", "plain");
         awaitWarning();

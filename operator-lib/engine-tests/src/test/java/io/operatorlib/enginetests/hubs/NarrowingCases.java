@@ -161,7 +161,7 @@ interface NarrowingCases {
     private Operator withCleanup(Crd crd, Class<?> spec) {
         return site().operator(crd)
                 .controller(Notes.controller(site().notes.kind("v1", spec))
-                        .cleanup("example.com/notes", seen -> Plan.withoutStatus()));
+                        .cleanup("example.com/notes", _ -> Plan.withoutStatus()));
     }
 
     private Warnings listen() {

@@ -45,7 +45,7 @@ record Notes(String group) {
     }
 
     Crd prepared() {
-        return added().serving(version -> false);
+        return added().serving(_ -> false);
     }
 
     Crd promoted() {
@@ -53,7 +53,7 @@ record Notes(String group) {
     }
 
     Crd unserved() {
-        return promoted().serving(version -> false).revision(4);
+        return promoted().serving(_ -> false).revision(4);
     }
 
     Crd removed() {
@@ -79,7 +79,7 @@ record Notes(String group) {
 
     /** Writes its version into the status, so a new hub writes every resource. */
     static <S> Controller<S, Status> controller(Kind<S, Status> kind) {
-        return Controller.of(kind).reconcile(seen -> Plan.of(new Status(kind.version(), List.of(), null)));
+        return Controller.of(kind).reconcile(_ -> Plan.of(new Status(kind.version(), List.of(), null)));
     }
 
     /** A generated CRD as a file without a revision. */

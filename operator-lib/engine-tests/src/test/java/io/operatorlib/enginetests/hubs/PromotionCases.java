@@ -87,7 +87,7 @@ interface PromotionCases {
 
         RunningOperator promoted = site().launch(
                         site().converting(notes.promoted())
-                                .admission(AdmissionWebhook.of(notes.v2()).validates(request -> Verdict.allow()))
+                                .admission(AdmissionWebhook.of(notes.v2()).validates(_ -> Verdict.allow()))
                                 .controller(Notes.controller(notes.v2())),
                         api -> api);
         site().await(() -> assertThat(promoted.problems().toString())

@@ -200,7 +200,7 @@ class RecordedReleasesTest {
         var notes = new Notes("warned.example.com");
         Crd added = notes.added().printerColumn("Size", ".spec.size").scale(".spec.size", ".status.size");
         try (var warnings = new Warnings(ReleaseCheck.class.getName(), notes.group())) {
-            release(converted(added.serving(version -> false)));
+            release(converted(added.serving(_ -> false)));
             assertThat(warnings.text()).isEmpty();
 
             release(converted(added.revision(3)));

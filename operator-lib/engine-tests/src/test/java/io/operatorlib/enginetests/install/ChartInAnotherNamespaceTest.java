@@ -70,7 +70,7 @@ class ChartInAnotherNamespaceTest {
                     cluster.server().as(account),
                     sim.scheduler(),
                     List.of(Websites.CRD),
-                    answers -> new WithoutSocket(),
+                    _ -> new WithoutSocket(),
                     ConversionWebhookManager.USUAL);
             sim.pass(Duration.ofSeconds(1));
             manager.close();

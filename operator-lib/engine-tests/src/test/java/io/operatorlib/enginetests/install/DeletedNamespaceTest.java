@@ -37,15 +37,15 @@ class DeletedNamespaceTest {
             .withoutHttpServer()
             .controller(Controller.of(World.GREETING)
                     .owns(V1Secret.class)
-                    .handles(Close.class, (action, seen, context) -> {
+                    .handles(Close.class, (_, _, _) -> {
                         if (!reachable) {
                             throw new IOException("the accounts are not reachable");
                         }
                     })
-                    .reconcile(seen -> Plan.of(new World.GreetingStatus(0)))
+                    .reconcile(_ -> Plan.of(new World.GreetingStatus(0)))
                     .cleanup(
                             FINALIZER,
-                            seen -> Plan.<World.GreetingStatus>withoutStatus().run(new Close())));
+                            _ -> Plan.<World.GreetingStatus>withoutStatus().run(new Close())));
 
     private SimProcess install() {
         world.post("/api/v1/namespaces", "{'metadata':{'name':'shop'}}");
@@ -64,7 +64,7 @@ class DeletedNamespaceTest {
     private SimProcess start(String name) {
         var process =
                 world.sim.process(name, () -> world.server.as(Caller.serviceAccount("greeter", "greeter")), ports -> {
-                    var unused = operator.serve(ports.environment());
+                    var _ = operator.serve(ports.environment());
                 });
         world.sim.pass(World.SOON);
         return process;

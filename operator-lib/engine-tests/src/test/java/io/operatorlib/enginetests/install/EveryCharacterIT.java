@@ -136,7 +136,7 @@ class EveryCharacterIT {
     @AfterAll
     void stop() throws Exception {
         if (operator != null) {
-            var unused = operator.stop(Duration.ofSeconds(10));
+            var _ = operator.stop(Duration.ofSeconds(10));
         }
         if (server != null) {
             server.close();
@@ -150,7 +150,7 @@ class EveryCharacterIT {
     private void apply(String name, Map<String, String> texts) {
         JsonObject page = Json.parse("{metadata: {name: '" + name + "'}}");
         page.add("spec", Codec.SHARED.encodeObject(new Texts(texts)));
-        var unused = client.apply(KindRef.of(PAGE), key(name), page, "test", true);
+        var _ = client.apply(KindRef.of(PAGE), key(name), page, "test", true);
     }
 
     private static Map<String, String> read(JsonObject object, String... path) {

@@ -74,8 +74,8 @@ class GeneratedChartIT {
         assertSame(
                 helm,
                 FULL.controller(Controller.of(Websites.V2)
-                        .reconcile("dns", seen -> Plan.withoutStatus())
-                        .cleanup("example.com/dns", seen -> Plan.withoutStatus())),
+                        .reconcile("dns", _ -> Plan.withoutStatus())
+                        .cleanup("example.com/dns", _ -> Plan.withoutStatus())),
                 "-n on --set-string watchNamespaces={on,123},image=b:2,env[0].name=TEXT,env[0].value=no",
                 "--skip-crds --namespace=on --watch=on,123 --image=b:2 --env=TEXT=no");
         var adapted = Installation.defaults()

@@ -147,7 +147,7 @@ class GeneratedManifestTest {
     @Test
     void plansMayPatchTheResourcesOfTheOperatorsOwnCrdsOnly() {
         var foreign =
-                Operator.named("web").controller(Controller.of(Websites.V2).reconcile(seen -> Plan.withoutStatus()));
+                Operator.named("web").controller(Controller.of(Websites.V2).reconcile(_ -> Plan.withoutStatus()));
 
         assertThat(grants(PLAIN.installManifest())).contains("patch websites");
         assertThat(grants(foreign.installManifest("--image=a"))).doesNotContain("patch websites");

@@ -34,7 +34,7 @@ final class Operators {
     static final Installation IMAGE = Installation.defaults().image("example.com/web:1.2.3");
 
     private static final Controller<?, ?> CONTROLLER =
-            Controller.of(Websites.V2).owns(V1ConfigMap.class).reconcile(seen -> Plan.withoutStatus());
+            Controller.of(Websites.V2).owns(V1ConfigMap.class).reconcile(_ -> Plan.withoutStatus());
 
     static final Operator PLAIN = Operator.named("web")
             .crd(Crd.hub(Websites.V2))
@@ -63,10 +63,10 @@ final class Operators {
                     .add(new V1ClusterRole().metadata(new V1ObjectMeta().name("web-user"))))
             .crd(Websites.CRD)
             .controller(CONTROLLER.watches(
-                    Selection.of(V1Service.class).withField("metadata.namespace", "kube-public"), any -> Set.of()))
+                    Selection.of(V1Service.class).withField("metadata.namespace", "kube-public"), _ -> Set.of()))
             .leaderElection(LeaderElection.lease("web"))
             .webhookServer(ConversionServer.behindService("web-hooks").converting(Websites.CONVERSION))
-            .admission(AdmissionWebhook.of(Websites.V2).validates(request -> Verdict.allow()));
+            .admission(AdmissionWebhook.of(Websites.V2).validates(_ -> Verdict.allow()));
 
     private Operators() {}
 

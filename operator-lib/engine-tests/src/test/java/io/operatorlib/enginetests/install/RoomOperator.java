@@ -54,7 +54,7 @@ final class RoomOperator {
     private static final Kind<Spec, Status> V1 = Kind.of(GROUP, "v1", "Room", Spec.class, Status.class);
     private static final Kind<Spec, Status> V2 = Kind.of(GROUP, "v2", "Room", Spec.class, Status.class);
     private static final ExternalKind<Topic> TOPIC =
-            ExternalKind.of("topic", Topic.class).comparing(topic -> "").holdsData();
+            ExternalKind.of("topic", Topic.class).comparing(_ -> "").holdsData();
 
     /** A topic is a file in the working directory, whose content is its ID. */
     private static final class Broker implements ExternalClient<Topic> {
@@ -133,7 +133,7 @@ final class RoomOperator {
                                 ? TOPIC.identifiedBy(Topic::id)
                                 : TOPIC,
                         new Broker())
-                .keptIf(room -> false)
+                .keptIf(_ -> false)
                 .interval(Duration.ofSeconds(1));
         EarlierLibrary.createOperator(NAME)
                 .crd(Crd.hub(hub).spoke(CrdVersion.of(spoke)).revision(promoted ? 2 : 1))
@@ -144,7 +144,7 @@ final class RoomOperator {
                 .leaderElection(LeaderElection.lease(NAME))
                 .webhookServer(ConversionServer.behindService(NAME).converting(conversion))
                 .admission(AdmissionWebhook.of(hub)
-                        .labels(request -> Map.of("admitted", "true"))
+                        .labels(_ -> Map.of("admitted", "true"))
                         .validates(request -> Verdict.allow()
                                 .denyIf(request.spec().title().isEmpty(), "spec.title", "must not be empty")))
                 .run(arguments);

@@ -34,7 +34,7 @@ class CandidateTest {
                 var elector = Elector.start(
                         LeaderElection.lease("work").leaseDuration(DURATION).identity(name),
                         OperatorEnvironment.of(ports.kubeApi(), scheduler),
-                        term -> scheduler.sleep(Duration.ofDays(1)),
+                        _ -> scheduler.sleep(Duration.ofDays(1)),
                         () -> this.fit);
                 scheduler.fork("look-" + name, () -> look(elector, scheduler));
             });
@@ -51,7 +51,7 @@ class CandidateTest {
                     status = elector.status();
                     scheduler.sleep(LOOK);
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

@@ -124,7 +124,7 @@ final class ElectionTrial implements AutoCloseable {
                                         "application/merge-patch+json",
                                         "{\"data\":{\"term\":\"" + term.term() + "\"}}"))
                         .close();
-            } catch (KubeApi.NoReplyException | LeadershipLostException e) {
+            } catch (KubeApi.NoReplyException | LeadershipLostException _) {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
@@ -191,7 +191,7 @@ final class ElectionTrial implements AutoCloseable {
                     overtaken = sim.elapsed();
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -279,8 +279,8 @@ final class ElectionTrial implements AutoCloseable {
         if (elector != null && !process.crashed()) {
             process.run("stop", () -> {
                 try {
-                    boolean unused = elector.stop(Duration.ofSeconds(20));
-                } catch (InterruptedException e) {
+                    boolean _ = elector.stop(Duration.ofSeconds(20));
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
             });

@@ -50,7 +50,7 @@ class LeaseLimitTest {
             world.start(Operator.named("greeter")
                     .leaderElection(LeaderElection.lease("greeter").leaseDuration(Duration.ofMinutes(10)))
                     .crd(Crd.hub(Kind.of("example.com", "v1", "Page", GreetingStatus.class, GreetingStatus.class)))
-                    .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(1)))));
+                    .controller(Controller.of(World.GREETING).reconcile(_ -> Plan.of(new GreetingStatus(1)))));
             world.greet("hello", "a");
 
             world.sim.pass(Duration.ofSeconds(10));
@@ -86,7 +86,7 @@ class LeaseLimitTest {
                 }
                 try {
                     ports.scheduler().sleep(ending == Ending.RESET ? Duration.ofSeconds(1) : request.deadline());
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
                 if (ending == Ending.SERVER_TIMEOUT) {

@@ -102,7 +102,7 @@ final class Replicas implements AutoCloseable {
     }
 
     Optional<Landed> lastWork(Replica replica) {
-        return work(replica).reduce((before, next) -> next);
+        return work(replica).reduce((_, next) -> next);
     }
 
     Landed firstLease(Replica replica, Instant after) {
@@ -113,7 +113,7 @@ final class Replicas implements AutoCloseable {
     }
 
     Landed lastLease(Replica replica) {
-        return leases(replica).reduce((before, next) -> next).orElseThrow();
+        return leases(replica).reduce((_, next) -> next).orElseThrow();
     }
 
     private Stream<Landed> leases(Replica replica) {

@@ -87,7 +87,7 @@ final class Crowd implements AutoCloseable {
             public ApiResponse send(ApiRequest request) {
                 try {
                     return network.send(request, ports);
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                     throw new NoReplyException("interrupted");
                 }

@@ -66,7 +66,7 @@ final class Server {
         while (end - scheduler.nanoTime() > 0) {
             try {
                 scheduler.sleep(Duration.ofNanos(end - scheduler.nanoTime()));
-            } catch (InterruptedException ignored) {
+            } catch (InterruptedException _) {
                 // a read from a socket goes on
             }
         }

@@ -53,11 +53,11 @@ class SickServerTest {
     }
 
     private Server listingsOf(String broker) {
-        return listings.computeIfAbsent(broker, any -> new Server());
+        return listings.computeIfAbsent(broker, _ -> new Server());
     }
 
     private Server writesOf(String broker) {
-        return writes.computeIfAbsent(broker, any -> new Server());
+        return writes.computeIfAbsent(broker, _ -> new Server());
     }
 
     private final class Client implements ExternalClient<Topic> {
@@ -233,10 +233,10 @@ class SickServerTest {
     void aCleanupOfKeptObjectsWaitsForItsOwnListingWhileOtherHostsAreDown() {
         var backedUp = new HashSet<String>();
         declarations = controller -> controller.cleanup("example.com/backup", seen -> {
-            TOPIC.find(seen, "events").ifPresent(any -> backedUp.add(seen.meta().name()));
+            TOPIC.find(seen, "events").ifPresent(_ -> backedUp.add(seen.meta().name()));
             return Plan.withoutStatus();
         });
-        start(60, system -> system.keptIf(any -> true));
+        start(60, system -> system.keptIf(_ -> true));
         listingsOf("east").fallSick(Health.HANGS, Duration.ZERO);
         crowd.time(() -> crowd.condition(OTHER, "Reconciled").contains(SILENT));
         assertThat(crowd.condition(OTHER, "Reconciled")).contains(SILENT);
@@ -285,7 +285,7 @@ class SickServerTest {
     /** A client whose updates take 300 ms. */
     @SuppressWarnings("unchecked") // a proxy of the same interface
     private static <D> ExternalClient<D> slowly(ExternalClient<D> client, Scheduler scheduler) {
-        return Reflection.newProxy(ExternalClient.class, (proxy, method, arguments) -> {
+        return Reflection.newProxy(ExternalClient.class, (_, method, arguments) -> {
             if (method.getName().equals("update")) {
                 scheduler.sleep(Duration.ofMillis(300));
             }

@@ -47,8 +47,8 @@ class SlowActionsTest {
 
     private void start(int count, UnaryOperator<Controller<Spec, Status>> limits) {
         crowd.start(scheduler -> limits.apply(Crowd.controller())
-                .handles(Register.class, (action, seen, context) -> server.call(scheduler))
-                .cleanup("example.com/registry", seen -> Plan.withoutStatus())
+                .handles(Register.class, (_, _, _) -> server.call(scheduler))
+                .cleanup("example.com/registry", _ -> Plan.withoutStatus())
                 .reconcile(seen -> seen.spec().server().isEmpty()
                         ? Crowd.planSettings(seen)
                         : Crowd.planSettings(seen).run(new Register(seen.spec().size()))));
@@ -86,7 +86,7 @@ class SlowActionsTest {
     void theTimerOfAHealthyResourcePassesTheCrowd() {
         var plans = new AtomicInteger();
         crowd.start(scheduler -> Crowd.controller()
-                .handles(Register.class, (action, seen, context) -> server.call(scheduler))
+                .handles(Register.class, (_, _, _) -> server.call(scheduler))
                 .reconcile(seen -> {
                     if (!seen.spec().server().isEmpty()) {
                         return Crowd.planSettings(seen)
@@ -108,7 +108,7 @@ class SlowActionsTest {
     @ShortCase
     void resourcesWhoseTimersHangInTurnLeaveTheExtraThreadsToEdits() {
         crowd.start(scheduler -> Crowd.controller()
-                .handles(Register.class, (action, seen, context) -> server.call(scheduler))
+                .handles(Register.class, (_, _, _) -> server.call(scheduler))
                 .reconcile(seen -> seen.spec().server().isEmpty()
                         ? Crowd.planSettings(seen)
                         : Crowd.planSettings(seen).run(new Register(1)).requeueAfter(ofSeconds(30))));

@@ -69,7 +69,7 @@ class SlowApiServerTest {
             if (elected) {
                 elect(crowd);
             }
-            crowd.start(scheduler -> Crowd.controller().reconcile(Crowd::planSettings));
+            crowd.start(_ -> Crowd.controller().reconcile(Crowd::planSettings));
             crowd.populate(100);
             long leaders = elected ? countLeaders(crowd) : 0;
             letWebhookWait(crowd, ofSeconds(seconds), failsOpen);
@@ -87,7 +87,7 @@ class SlowApiServerTest {
     @Test
     void anEditPassesResourcesWhoseAppliesAreSentTogether() {
         try (var crowd = new Crowd()) {
-            crowd.start(scheduler -> Crowd.controller()
+            crowd.start(_ -> Crowd.controller()
                     .reconcile(seen -> Plan.of(new Status(0))
                             .and(Plan.<Status>withoutStatus()
                                     .apply(Crowd.settings(seen, "settings"))
@@ -109,7 +109,7 @@ class SlowApiServerTest {
     /** A healthy webhook manages five reviews a second. A second user writes once a second, and would be refused after the timeout of three. */
     private static Burst editBehindLimitedWebhook(UnaryOperator<Controller<Crowd.Spec, Crowd.Status>> limit) {
         try (var crowd = new Crowd()) {
-            crowd.start(scheduler -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
+            crowd.start(_ -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
             crowd.populate(300);
             var webhook = new Server();
             webhook.fallSick(Server.Health.LIMITED, Duration.ofMillis(200));
@@ -148,7 +148,7 @@ class SlowApiServerTest {
         try (var crowd = new Crowd()) {
 
             elect(crowd);
-            crowd.start(scheduler -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
+            crowd.start(_ -> limit.apply(Crowd.controller()).reconcile(Crowd::planSettings));
             long leaders = countLeaders(crowd);
             long[] busyUntil = {crowd.scheduler().nanoTime()};
             crowd.network = (request, ports) -> {

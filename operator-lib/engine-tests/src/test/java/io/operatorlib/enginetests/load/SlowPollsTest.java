@@ -106,7 +106,7 @@ class SlowPollsTest {
                     }
                     return new Check(seen.spec().size() == 1 || otherWorks);
                 })
-                .handles(Repair.class, (action, seen, context) -> otherWorks = true)
+                .handles(Repair.class, (_, _, _) -> otherWorks = true)
                 .reconcile(seen -> {
                     Optional<Boolean> works =
                             seen.externalState(Check.class).known().map(Check::works);
@@ -134,7 +134,7 @@ class SlowPollsTest {
                     }
                     return new Check(otherWorks);
                 })
-                .handles(Repair.class, (action, seen, context) -> otherWorks = false)
+                .handles(Repair.class, (_, _, _) -> otherWorks = false)
                 .cleanup("example.com/server", seen -> {
                     Optional<Boolean> works =
                             seen.externalState(Check.class).known().map(Check::works);
@@ -185,8 +185,7 @@ class SlowPollsTest {
                 """.formatted("x".repeat(900_000))));
         start(
                 40,
-                controller ->
-                        controller.serverPerResource().referencesLocal(V1ConfigMap.class, any -> Set.of("bundle")));
+                controller -> controller.serverPerResource().referencesLocal(V1ConfigMap.class, _ -> Set.of("bundle")));
 
         server.fallSick(Health.BLOCKS, ofSeconds(60));
         crowd.pass(30);
@@ -262,7 +261,7 @@ class SlowPollsTest {
         server.fallSick(Health.BLOCKS, ofDays(1));
         crowd.pass(20);
 
-        crowd.cluster.edit(APP, "east-0", spec -> new Spec(1, ""));
+        crowd.cluster.edit(APP, "east-0", _ -> new Spec(1, ""));
 
         crowd.awaitAllReady(ofSeconds(2));
     }

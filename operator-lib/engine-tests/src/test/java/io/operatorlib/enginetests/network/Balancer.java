@@ -61,7 +61,7 @@ final class Balancer implements AutoCloseable {
                 threads.execute(() -> link.copy(link.client, link.server));
                 threads.execute(() -> link.copy(link.server, link.client));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the balancer was closed
         }
     }
@@ -90,7 +90,7 @@ final class Balancer implements AutoCloseable {
                         to.getOutputStream().write(piece, 0, length);
                     }
                 }
-            } catch (IOException | InterruptedException e) {
+            } catch (IOException | InterruptedException _) {
                 // one side has gone
             }
             if (!dropped) {
@@ -105,7 +105,7 @@ final class Balancer implements AutoCloseable {
                     int length = from.getInputStream().read(piece);
                     lastUsed = System.nanoTime();
                     return length;
-                } catch (SocketTimeoutException e) {
+                } catch (SocketTimeoutException _) {
                     // looks at the clock again
                 }
             }
@@ -126,7 +126,7 @@ final class Balancer implements AutoCloseable {
             try (client;
                     server) {
                 dropped = true;
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // it is closed anyway
             }
         }

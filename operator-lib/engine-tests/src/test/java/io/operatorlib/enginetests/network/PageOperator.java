@@ -51,7 +51,7 @@ final class PageOperator {
                 .leaderElection(LeaderElection.lease(NAME))
                 .webhookServer(ConversionServer.behindService(NAME).converting(conversion))
                 .admission(AdmissionWebhook.of(PAGE)
-                        .labels(request -> Map.of("admitted", "true"))
+                        .labels(_ -> Map.of("admitted", "true"))
                         .validates(request -> Verdict.allow()
                                 .denyIf(request.spec().text().isEmpty(), "spec.text", "must not be empty")));
     }

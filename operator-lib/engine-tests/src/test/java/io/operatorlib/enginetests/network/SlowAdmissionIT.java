@@ -44,10 +44,10 @@ class SlowAdmissionIT {
     static final class Program {
         public static void main(String[] arguments) {
             var environment = OperatorEnvironment.detect();
-            var unused = Elector.start(
+            var _ = Elector.start(
                     LeaderElection.lease("other"),
                     environment,
-                    leadership -> environment.scheduler().sleep(Duration.ofDays(1)));
+                    _ -> environment.scheduler().sleep(Duration.ofDays(1)));
             PageOperator.plain()
                     .crd(Crd.hub(PageOperator.PAGE))
                     .leaderElection(LeaderElection.lease(PageOperator.NAME).leaseDuration(Duration.ofSeconds(7)))

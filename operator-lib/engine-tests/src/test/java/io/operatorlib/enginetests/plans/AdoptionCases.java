@@ -126,8 +126,7 @@ interface AdoptionCases {
 
     @Test
     default void theSpecOfAResourceThatTheFormerManagerHasWrittenStays() {
-        shop().start(adopting(
-                seen -> APP.object(new V1ObjectMeta().name("app").putLabelsItem("a", "b"), new Spec(null))));
+        shop().start(adopting(_ -> APP.object(new V1ObjectMeta().name("app").putLabelsItem("a", "b"), new Spec(null))));
         shop().client
                 .apply(
                         APPS,

@@ -37,7 +37,7 @@ class AdoptionTest {
         return Operator.named("apps")
                 .controller(Controller.of(APP)
                         .owns(V1ConfigMap.class)
-                        .cleanup("example.com/cleanup", seen -> Plan.withoutStatus())
+                        .cleanup("example.com/cleanup", _ -> Plan.withoutStatus())
                         .reconcile(seen -> Plan.of(Status.of("new"))
                                 .apply(new V1ConfigMap()
                                         .metadata(seen.ownedMeta("app"))

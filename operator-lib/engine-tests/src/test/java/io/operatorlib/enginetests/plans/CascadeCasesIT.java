@@ -37,7 +37,7 @@ class CascadeCasesIT implements CascadeCases {
         server = new KubeApiServerProcess(Programs.kubernetes());
         // the CRD comes first, because a running garbage collector looks for new kinds only every 30 s
         try (var first = Workshop.on(server.api(), "first")) {
-            first.start(Controller.of(Workshop.APP).reconcile(seen -> Plan.withoutStatus()));
+            first.start(Controller.of(Workshop.APP).reconcile(_ -> Plan.withoutStatus()));
         }
         Path kubeconfig = Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
         controllers = Servers.controllerManager(kubeconfig, "garbagecollector").start();

@@ -144,7 +144,7 @@ interface ChildCases {
                 .owns(V1ConfigMap.class)
                 .cleanup(
                         "example.com/f",
-                        seen -> Plan.of(Status.of("ending"))
+                        _ -> Plan.of(Status.of("ending"))
                                 .independently(
                                         part -> part.apply(new V1ConfigMap().metadata(new V1ObjectMeta().name("BAD")))))
                 .reconcile(seen -> Plan.<Status>withoutStatus()

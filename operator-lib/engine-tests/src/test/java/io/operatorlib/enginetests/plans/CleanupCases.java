@@ -37,7 +37,7 @@ interface CleanupCases {
     Workshop shop();
 
     private AtomicInteger deleteWith(Reconciler<Spec, Status> cleanup) {
-        return deleteWith(seen -> nothing(), cleanup);
+        return deleteWith(_ -> nothing(), cleanup);
     }
 
     /** Creates a resource and deletes it. Returns how often {@link DropUser} has run. */
@@ -47,8 +47,8 @@ interface CleanupCases {
                 .owns(V1Job.class)
                 .owns(V1Secret.class)
                 .owns(V1ConfigMap.class)
-                .handles(Notify.class, (action, seen, context) -> {})
-                .handles(DropUser.class, (action, seen, context) -> dropped.incrementAndGet())
+                .handles(Notify.class, (_, _, _) -> {})
+                .handles(DropUser.class, (_, _, _) -> dropped.incrementAndGet())
                 .cleanup(FINALIZER, cleanup)
                 .reconcile(reconciler));
         shop().declare("a", "");
@@ -93,7 +93,7 @@ interface CleanupCases {
     default void aPartThatHasAlwaysWaitedDoesNotBlockTheDeletion() {
         var dropped = deleteWith(
                 seen -> nothing().waitUntil(false, "it is time").apply(backup(seen)),
-                seen -> nothing().run(new DropUser()));
+                _ -> nothing().run(new DropUser()));
 
         awaitDeletion();
         assertThat(dropped).hasPositiveValue();
@@ -159,8 +159,8 @@ interface CleanupCases {
     @Test
     default void aCleanupThatForgetsAValueEnds() {
         var dropped = deleteWith(
-                seen -> nothing().remember("user", "a"),
-                seen -> nothing().run(new DropUser()).forget("user"));
+                _ -> nothing().remember("user", "a"),
+                _ -> nothing().run(new DropUser()).forget("user"));
 
         awaitDeletion();
         assertThat(dropped).hasPositiveValue();

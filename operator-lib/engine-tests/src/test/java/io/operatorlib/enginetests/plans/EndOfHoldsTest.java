@@ -75,11 +75,11 @@ class EndOfHoldsTest {
                                 ? backUp(seen)
                                 : Plan.<Status>withoutStatus()
                                         .waitUntil("saved".equals(seen.spec().text()), "saved"))
-                .reconcile("second", seen -> Plan.withoutStatus());
+                .reconcile("second", _ -> Plan.withoutStatus());
         shop.start(
                 Controller.of(APP)
                         .owns(V1Secret.class)
-                        .cleanup("example.com/quick", seen -> Plan.withoutStatus())
+                        .cleanup("example.com/quick", _ -> Plan.withoutStatus())
                         .reconcile("first", EndOfHoldsTest::applySecret),
                 second);
         declare("one");
@@ -103,7 +103,7 @@ class EndOfHoldsTest {
     void itEndsWhenThePlanTakesTheSecretOutOfTheSelection() {
         shop.start(Controller.of(APP)
                 .owns(Selection.of(V1Secret.class).withLabel("text", "one"))
-                .cleanup("example.com/quick", seen -> Plan.withoutStatus())
+                .cleanup("example.com/quick", _ -> Plan.withoutStatus())
                 .reconcile(EndOfHoldsTest::applySecret));
         declare("one");
         declare("two");

@@ -241,7 +241,7 @@ interface FieldCases {
     @Test
     default void anApplyToTheResourceItselfKeepsItsFinalizer() {
         shop().start(Controller.of(APP)
-                .cleanup("example.com/a", seen -> Plan.withoutStatus())
+                .cleanup("example.com/a", _ -> Plan.withoutStatus())
                 .reconcile(seen -> Plan.of(Status.of(""))
                         .apply(APP.object(
                                 new V1ObjectMeta().name("a").putAnnotationsItem("note", text(seen)), new Spec(null)))));

@@ -172,7 +172,7 @@ interface JobCases {
         shop().client.delete(Workshop.APPS, shop().key("a"), DeleteOptions.DEFAULT);
         shop().start(Controller.of(APP)
                 .owns(V1Job.class)
-                .reconcile(seen -> Plan.withoutStatus())
+                .reconcile(_ -> Plan.withoutStatus())
                 .cleanup("example.com/f", JobCases::planJob));
         collectJob();
         awaitJob();

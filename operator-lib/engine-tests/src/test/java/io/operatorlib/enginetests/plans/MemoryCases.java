@@ -43,8 +43,8 @@ interface MemoryCases {
     /** Makes one backup for each text, in the plan that a function builds around it. */
     private static Controller<Spec, Status> backups(AtomicInteger runs, UnaryOperator<Plan<Status>> around) {
         return Controller.of(APP)
-                .polls(Boolean.class, Duration.ofMinutes(1), seen -> true)
-                .handles(Backup.class, (action, seen, context) -> runs.incrementAndGet())
+                .polls(Boolean.class, Duration.ofMinutes(1), _ -> true)
+                .handles(Backup.class, (_, _, _) -> runs.incrementAndGet())
                 .reconcile(seen -> {
                     var plan = Plan.of(Status.of(seen.meta().annotations() + " "
                             + seen.remembered("done").orElse("")));
@@ -186,7 +186,7 @@ interface MemoryCases {
 
         shop().start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
-                .handles(Backup.class, (action, seen, context) -> runs.incrementAndGet())
+                .handles(Backup.class, (_, _, _) -> runs.incrementAndGet())
                 .reconcile(seen -> Plan.of(Status.of(""))
                         .apply(new V1ConfigMap().metadata(seen.childMeta(text(seen))))
                         .runOnce("done", "yes", new Backup())

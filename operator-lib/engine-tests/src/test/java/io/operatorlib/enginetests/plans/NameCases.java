@@ -74,7 +74,7 @@ interface NameCases {
         var status = new PlainStatus("url-0", "db-17", PlainPhase.RUNNING, List.of(new PlainPeer("h")));
         shop().start(Operator.named("apps")
                 .crd(Crd.hub(plain))
-                .controller(Controller.of(plain).reconcile(seen -> Plan.of(status))));
+                .controller(Controller.of(plain).reconcile(_ -> Plan.of(status))));
         shop().create(KindRef.of(plain), "{'metadata':{'name':'a'},'spec':{}}");
         assertThat(awaitStatus(plain, "url-0")).isEqualTo(statusWithJavaNames("url-0"));
         shop().stop();
@@ -160,7 +160,7 @@ interface NameCases {
         assertThat(shop().get(KindRef.of(child), "a").get("spec")).isEqualTo(json("{'hostName':'h'}"));
 
         RunningOperator defaulting = shop().launch(Operator.named("defaults")
-                .admission(AdmissionWebhook.of(child).defaults(request -> new Peer("h"))));
+                .admission(AdmissionWebhook.of(child).defaults(_ -> new Peer("h"))));
         shop().await(
                         "a webhook would write another name",
                         () -> defaulting.problems().toString().contains("[spec.hostName]"));
@@ -195,7 +195,7 @@ interface NameCases {
         shop().start(Operator.named("apps")
                 .crd(Crd.hub(kind))
                 .crdPolicy(CrdPolicy.CHECK)
-                .controller(Controller.of(kind).reconcile(seen -> Plan.of(status))));
+                .controller(Controller.of(kind).reconcile(_ -> Plan.of(status))));
 
         assertThat(awaitStatus(kind, "url-1").toString()).doesNotContain("7070");
 

@@ -53,9 +53,9 @@ class OmissionsTest {
         shop.start(Operator.named("apps")
                 .crd(Crd.hub(APP))
                 .controller(Controller.of(APP)
-                        .cleanup(FINALIZER, seen -> EMPTY)
-                        .watches(V1Secret.class, secret -> Set.of(shop.key("a")))
-                        .reconcile(seen -> EMPTY)));
+                        .cleanup(FINALIZER, _ -> EMPTY)
+                        .watches(V1Secret.class, _ -> Set.of(shop.key("a")))
+                        .reconcile(_ -> EMPTY)));
         shop.declare("a", "");
         shop.client.delete(APPS, shop.key("a"), DeleteOptions.DEFAULT);
         shop.pass(Duration.ofMinutes(1));

@@ -166,7 +166,7 @@ interface OwnerCases {
                 Controller.of(APP)
                         .watches(
                                 V1ConfigMap.class,
-                                (app, map) -> "login".equals(map.getMetadata().getName())),
+                                (_, map) -> "login".equals(map.getMetadata().getName())),
                 seen -> Plan.of(Status.of(""))
                         .patch(
                                 seen.watched(V1ConfigMap.class).get(0),

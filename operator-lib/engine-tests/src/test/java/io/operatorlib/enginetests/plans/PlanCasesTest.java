@@ -56,7 +56,7 @@ class PlanCasesTest
     @Test
     void conditionsThatCannotBeStoredAreRefusedAtTheStart() {
         var kind = Kind.of("plans.example.com", "v1", "Text", Workshop.Spec.class, Words.class);
-        var operator = Operator.named("texts").controller(Controller.of(kind).reconcile(seen -> Plan.withoutStatus()));
+        var operator = Operator.named("texts").controller(Controller.of(kind).reconcile(_ -> Plan.withoutStatus()));
         assertThatThrownBy(() -> shop.start(operator)).hasStackTraceContaining("the field conditions of Words");
     }
 

@@ -85,7 +85,7 @@ interface PruneCases {
 
     @Test
     default void controllersThatGetNamesPruneOnlyWhatWasTurnedOff() {
-        shop().start(owner().reconcile(seen -> Plan.of(Status.of(""))));
+        shop().start(owner().reconcile(_ -> Plan.of(Status.of(""))));
         shop().declare("a", "web db");
         shop().stop();
         storeChildOfUnnamedController("a-web", "apps/apps.plans.example.com");
@@ -179,7 +179,7 @@ interface PruneCases {
         String other = shop().addNamespace();
         var operator = Operator.named("apps")
                 .crd(Crd.hub(APP))
-                .controller(owner().watches(V1Secret.class, secret -> Set.of(shop().key("a")))
+                .controller(owner().watches(V1Secret.class, _ -> Set.of(shop().key("a")))
                         .reconcile(seen -> map(
                                         seen, "" + seen.watched(V1Secret.class).size())
                                 .condition(Condition.ready(seen.unknown().isEmpty(), "Observed", ""))
@@ -205,7 +205,7 @@ interface PruneCases {
     default void noClaimIsDeletedWhileAWatchedNamespaceIsSkipped() {
         String other = shop().addNamespace();
         var controller = owner().owns(V1PersistentVolumeClaim.class)
-                .watches(V1Secret.class, secret -> Set.of(shop().key("a")))
+                .watches(V1Secret.class, _ -> Set.of(shop().key("a")))
                 .reconcile(seen -> {
                     var plan = Plan.of(Status.of(""));
                     return seen.watched(V1Secret.class).isEmpty()
@@ -329,7 +329,7 @@ interface PruneCases {
         shop().start(owner().reconcile(seen -> {
             var plan = map(seen, text(seen));
             return seen.owned(V1ConfigMap.class, "a-may")
-                    .filter(any -> !text(seen).equals("may"))
+                    .filter(_ -> !text(seen).equals("may"))
                     .map(report -> plan.patch(report, Map.of("metadata", Map.of("ownerReferences", List.of()))))
                     .orElse(plan)
                     .prune();

@@ -71,7 +71,7 @@ interface RecoveryCases {
                 .owns(V1Secret.class)
                 .owns(V1Job.class)
                 .owns(V1StatefulSet.class)
-                .handles(CleanupCases.Notify.class, (action, seen, context) -> {})
+                .handles(CleanupCases.Notify.class, (_, _, _) -> {})
                 .reconcile(reconciler);
     }
 
@@ -201,7 +201,7 @@ interface RecoveryCases {
         var controller = ownerWith(generate).cleanup(FINALIZER, seen -> {
             var plan = generate.reconcile(seen);
             return seen.owned(V1Secret.class, "a-login")
-                    .filter(any -> deletes)
+                    .filter(_ -> deletes)
                     .map(plan::delete)
                     .orElse(plan);
         });
@@ -265,7 +265,7 @@ interface RecoveryCases {
 
     @Test
     default void aCleanupJobInATerminatingNamespaceNamesTheWayOut() {
-        shop().start(ownerWith(seen -> blank()).cleanup(FINALIZER, seen -> blank().create(task(seen))));
+        shop().start(ownerWith(_ -> blank()).cleanup(FINALIZER, seen -> blank().create(task(seen))));
         shop().declare("a", "valid");
         shop().refuse(
                         "/jobs",

@@ -63,7 +63,7 @@ class RestlessChildrenTest {
         shop.create(KindRef.assumed("v1", "Secret"), "{'metadata':{'name':'tls'},'stringData':{'a':'b'}}");
         shop.start(Controller.of(APP)
                 .owns(V1Deployment.class)
-                .watches(V1Secret.class, (app, secret) -> true)
+                .watches(V1Secret.class, (_, _) -> true)
                 .reconcile(seen -> Plan.of(Status.of(""))
                         .apply(deployment(
                                 seen,
@@ -78,7 +78,7 @@ class RestlessChildrenTest {
     @Test
     void aChildThatDiffersInEachPlanIsPacedAndTheFieldIsNamed() {
         var plans = new AtomicInteger();
-        startWith(secret -> plans.incrementAndGet());
+        startWith(_ -> plans.incrementAndGet());
         answer(Duration.ofSeconds(50), this::observe);
 
         assertThat(generation()).isBetween(3L, 8L);
@@ -133,7 +133,7 @@ class RestlessChildrenTest {
         var failures = new ArrayList<Outcome>();
         shop.start(Controller.of(APP)
                 .owns(V1ConfigMap.class)
-                .watches(V1Pod.class, (app, pod) -> true)
+                .watches(V1Pod.class, (_, _) -> true)
                 .reconcile(seen -> {
                     if (plans.incrementAndGet() <= 20) { // so that no two plans see the same pod
                         shop.patchStatus(pods, "p", "{'message':'" + plans + "'}");
@@ -157,10 +157,10 @@ class RestlessChildrenTest {
 
     @Test
     void aFieldThatAnotherControllerChangesBackIsPacedAndNamed() {
-        startWith(secret -> "");
+        startWith(_ -> "");
         answer(
                 Duration.ofSeconds(50),
-                generation -> shop.patch(
+                _ -> shop.patch(
                         DEPLOYMENTS,
                         "a",
                         "{'spec':{'template':{'spec':{'containers':[{'name':'app','image':'mirror/app:1','args':['']}]}}}}"));
@@ -173,7 +173,7 @@ class RestlessChildrenTest {
 
     @Test
     void driftIsRepairedAtOnceHoweverOftenItHappensWithPauses() {
-        startWith(secret -> "");
+        startWith(_ -> "");
         for (int i = 0; i < 20; i++) {
             shop.patch(
                     DEPLOYMENTS,

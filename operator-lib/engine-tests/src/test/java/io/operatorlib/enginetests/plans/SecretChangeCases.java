@@ -105,7 +105,7 @@ interface SecretChangeCases {
         manageSecrets(seen -> {
             var plan = Plan.of(Status.of("")).generate(named(seen, "login"));
             return seen.owned(V1Secret.class, "a-login")
-                    .filter(any -> !text(seen).isEmpty())
+                    .filter(_ -> !text(seen).isEmpty())
                     .map(login -> plan.patch(login, Map.of("data", Map.of("password", text(seen)))))
                     .orElse(plan);
         });

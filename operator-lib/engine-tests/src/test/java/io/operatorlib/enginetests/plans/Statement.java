@@ -103,8 +103,8 @@ enum Statement {
     ChaosScenario<SimCluster> scenario() {
         return ChaosScenario.ofFixture(name(), this::start, cluster -> cluster)
                 .given(APP, "a", new Spec(1))
-                .edit("grow", APP, "a", spec -> new Spec(2))
-                .edit("grow again", APP, "a", spec -> new Spec(3))
+                .edit("grow", APP, "a", _ -> new Spec(2))
+                .edit("grow again", APP, "a", _ -> new Spec(3))
                 .eventually("the App is ready", cluster -> cluster.isReady(APP, "a"));
     }
 
@@ -122,8 +122,8 @@ enum Statement {
     }
 
     private Operator build(SimPorts ports, ExternalClient<Queue> queues, Map<String, Integer> sizes) {
-        var controller = Controller.of(APP).handles(Resize.class, (resize, seen, context) -> {
-            var unused = ports.effect(
+        var controller = Controller.of(APP).handles(Resize.class, (resize, seen, _) -> {
+            var _ = ports.effect(
                     "resize " + seen.meta().uid(),
                     () -> sizes.put(seen.meta().uid(), resize.size()) == null,
                     () -> new UncheckedIOException(new IOException("no reply")));

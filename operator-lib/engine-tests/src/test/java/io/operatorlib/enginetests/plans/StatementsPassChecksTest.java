@@ -67,12 +67,12 @@ class StatementsPassChecksTest {
                 .controller(Controller.of(Workshop.APP)
                         .owns(V1Secret.class)
                         .owns(V1PersistentVolumeClaim.class)
-                        .cleanup("example.com/backup", seen -> Plan.withoutStatus())
+                        .cleanup("example.com/backup", _ -> Plan.withoutStatus())
                         .reconcile(seen -> Plan.of(Status.of(""))
                                 .generate(RecoveryCases.credentials(seen, "login"))
                                 .apply(Resources.persistentVolumeClaim(seen.childMeta("data"), "1Gi", null))));
         Function<Sim, SimCluster> start = sim -> {
-            var cluster = SimCluster.running(sim, ports -> operator);
+            var cluster = SimCluster.running(sim, _ -> operator);
             SimulatedStorage.addTo(cluster);
             return cluster;
         };

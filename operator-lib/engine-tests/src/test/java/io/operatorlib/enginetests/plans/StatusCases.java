@@ -90,7 +90,7 @@ interface StatusCases {
             try {
                 shop().submit("a", "Second");
                 return true;
-            } catch (ApiException e) {
+            } catch (ApiException _) {
                 return false;
             }
         });
@@ -149,7 +149,7 @@ interface StatusCases {
                         "{'podIP':'10.0.0.5','podIPs':[{'ip':'10.0.0.5'}],'conditions':[{'type':'Ready','status':'True'}]}");
         Kind<V1PodSpec, V1PodStatus> kind = Kind.builtIn(V1Pod.class);
         shop().start(Controller.of(kind)
-                .reconcile(seen -> Plan.of(new V1PodStatus().message("in the balancer"))
+                .reconcile(_ -> Plan.of(new V1PodStatus().message("in the balancer"))
                         .condition(Condition.of("Registered", true, "Registered", ""))));
         shop().await(
                         "the condition is written",

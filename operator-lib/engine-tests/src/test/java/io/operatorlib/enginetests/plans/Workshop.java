@@ -79,7 +79,7 @@ public final class Workshop implements AutoCloseable {
     private final List<ApiRequest> writes = new CopyOnWriteArrayList<>();
     private final List<String> forbidden = new CopyOnWriteArrayList<>();
     private final Map<String, String> refusals = new ConcurrentHashMap<>();
-    private volatile Predicate<ApiRequest> trap = any -> false;
+    private volatile Predicate<ApiRequest> trap = _ -> false;
     private volatile UnaryOperator<ApiRequest> mutation = UnaryOperator.identity();
 
     private Workshop(@Nullable Sim sim, KubeApi api, Scheduler scheduler, String namespace) {
@@ -154,7 +154,7 @@ public final class Workshop implements AutoCloseable {
             scheduler.fork("stop", () -> {
                 try {
                     stopped.add(operator.stop(DEADLINE));
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     stopped.add(false);
                 }
             });
@@ -175,7 +175,7 @@ public final class Workshop implements AutoCloseable {
                         }
                     }
                     if (trap.test(request)) {
-                        trap = any -> false;
+                        trap = _ -> false;
                     }
                 }
                 return forbidden.stream().anyMatch(request.path()::contains)

@@ -22,7 +22,7 @@ record EndState(List<Item> objects, List<Item> warnings) {
 
     /** The objects, without what chance decides, such as pods, UIDs and passwords. */
     List<String> describe() {
-        return describeWith(item -> Set.of());
+        return describeWith(_ -> Set.of());
     }
 
     /**

@@ -52,7 +52,7 @@ class GeneratedProgramsTest {
             try {
                 Trial.simulate(program)
                         .ifPresent(found -> byRule.computeIfAbsent(
-                                found.rule, any -> Trial.explain(seed, program, found) + REPLAY + seed));
+                                found.rule, _ -> Trial.explain(seed, program, found) + REPLAY + seed));
             } catch (SimulationFailure e) {
                 byRule.putIfAbsent(
                         "the simulation ends", "seed " + seed + ": " + e.getMessage() + "\n" + program + REPLAY + seed);

@@ -82,7 +82,7 @@ final class Generator {
             parts.add(new Part(
                     pick(features),
                     Stream.of(Option.values())
-                            .filter(any -> random.nextInt(10) < 3)
+                            .filter(_ -> random.nextInt(10) < 3)
                             .toList()));
         }
         return parts;

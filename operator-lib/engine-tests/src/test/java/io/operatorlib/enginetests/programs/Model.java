@@ -127,8 +127,8 @@ final class Model {
             if (plural(part).equals("jobs") && site.mayBePruned(part)) {
                 done.remove(name);
             }
-            Once once = done.computeIfPresent(
-                    name, (any, was) -> alive && was.input().equals(input(part)) ? was : null);
+            Once once =
+                    done.computeIfPresent(name, (_, was) -> alive && was.input().equals(input(part)) ? was : null);
             site.require(once == null || once.runs() == runs(name, part), "what runs once has run again", name);
             site.require(
                     !alive || !now.wants(part) || !site.reports(name) || has(name, part),
@@ -177,7 +177,7 @@ final class Model {
     }
 
     private static boolean stays(Map<String, String> known, String name, String value) {
-        return value.isEmpty() ? !known.containsKey(name) : value.equals(known.computeIfAbsent(name, any -> value));
+        return value.isEmpty() ? !known.containsKey(name) : value.equals(known.computeIfAbsent(name, _ -> value));
     }
 
     /** Tells whether the cluster has what a part says. */
@@ -321,8 +321,8 @@ final class Model {
     /** Gives the objects their new UIDs. Those that the backup lacks get an empty one. */
     void onRestore(Map<String, String> uids) {
         volumes.onRestore(uids);
-        claims.replaceAll((name, uid) -> uids.getOrDefault(uid, uid));
-        children.replaceAll((name, uid) -> uids.getOrDefault(uid, uid));
+        claims.replaceAll((_, uid) -> uids.getOrDefault(uid, uid));
+        children.replaceAll((_, uid) -> uids.getOrDefault(uid, uid));
         children.keySet()
                 .removeIf(name -> site.find(name, plural(parts.get(name)))
                         .allMatch(child -> uids.get(child.uid()).isEmpty()));

@@ -86,7 +86,7 @@ final class ProgramOperator {
     }
 
     private Controller<Spec, Status> controller(int number) {
-        var made = Controller.of(kind).workers(2).owns(V1ConfigMap.class).handles(Call.class, (call, seen, context) -> {
+        var made = Controller.of(kind).workers(2).owns(V1ConfigMap.class).handles(Call.class, (call, seen, _) -> {
             if (now.refuses(call.part())) {
                 throw new IOException("the external system refuses " + call);
             }
@@ -117,7 +117,7 @@ final class ProgramOperator {
         if (program.has(Feature.ROUTED)) {
             var all = Set.copyOf(List.of(
                     key(now.namespace("a")), key(now.namespace("b")), key(Site.nameOf(now.namespace("a"), "copy"))));
-            made = made.watches(Selection.of(V1ServiceAccount.class).withLabel("route"), route -> all);
+            made = made.watches(Selection.of(V1ServiceAccount.class).withLabel("route"), _ -> all);
         }
         if (program.has(Feature.BINDING)) {
             made = made.watches(
@@ -125,7 +125,7 @@ final class ProgramOperator {
                     binding -> Set.of(key(binding.getMetadata().getLabels().get("site"))));
         }
         if (program.is(Trait.POLLS)) {
-            made = made.polls(Health.class, Duration.ofSeconds(2), seen -> new Health(true));
+            made = made.polls(Health.class, Duration.ofSeconds(2), _ -> new Health(true));
         }
         var parts = now.partsOf(number);
         if (referencesClaims()) {

@@ -67,7 +67,7 @@ final class Trial {
 
     /** @param server changes how the API server answers the operator and the user */
     static Optional<Violation> simulate(Program program, UnaryOperator<KubeApi> server) {
-        return simulate(program, server, false, any -> {});
+        return simulate(program, server, false, _ -> {});
     }
 
     static EndState simulateToEnd(Program program) {
@@ -112,7 +112,7 @@ final class Trial {
     static Optional<Violation> run(KubeApi api, Situation situation) {
         var trial = new Trial(null, new RealScheduler(), api, situation);
         try {
-            return trial.play(false, any -> {});
+            return trial.play(false, _ -> {});
         } finally {
             trial.stop();
         }
@@ -207,7 +207,7 @@ final class Trial {
         scheduler.fork("stop", () -> {
             try {
                 running = operator.stop(PATIENCE) ? null : operator;
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -333,7 +333,7 @@ final class User {
                 });
             case EXPORT_TO_EMPTY_CLUSTER ->
                 trial.whileStopped(() -> {
-                    loseAndRestore(first.site.name, item -> false);
+                    loseAndRestore(first.site.name, _ -> false);
                     first = new Model(now, first.site.name);
                     applyWithoutData(export, first);
                 });

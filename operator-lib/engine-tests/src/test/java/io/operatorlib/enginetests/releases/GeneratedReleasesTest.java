@@ -48,7 +48,7 @@ class GeneratedReleasesTest {
         for (long seed : Sequence.seeds(Samples.size("operatorlib.releases", 3, 60))) {
             trials.simulate(Sequence.seeded(seed)).ifPresent(found -> {
                 failed.add(seed);
-                byRule.computeIfAbsent(found.rule, any -> trials.explain(seed, found) + REPLAY + seed);
+                byRule.computeIfAbsent(found.rule, _ -> trials.explain(seed, found) + REPLAY + seed);
             });
         }
         assertThat(byRule)

@@ -164,13 +164,13 @@ record Release(
                                 acceptedNarrowing);
             case RENAME_FIELD ->
                 with(chosen.change(all -> all.computeIfPresent(
-                        field, (any, form) -> new Form(toggle(form.name(), field.id()), form.preset()))));
+                        field, (_, form) -> new Form(toggle(form.name(), field.id()), form.preset()))));
             case REMOVE_FIELD -> with(chosen.change(all -> all.remove(field)));
             case CHANGE_DEFAULT ->
                 field == Field.ZONES
                         ? this
                         : with(chosen.change(all -> all.computeIfPresent(
-                                field, (any, form) -> new Form(form.name(), toggle(form.preset(), Field.PRESET)))));
+                                field, (_, form) -> new Form(form.name(), toggle(form.preset(), Field.PRESET)))));
             case DROP_FIELD -> has(field) ? drop(field) : this;
             case ADD_SHORT_NAME -> withShortName("ap");
             case ADD_TAKEN_SHORT_NAME -> withShortName(SINGULAR);

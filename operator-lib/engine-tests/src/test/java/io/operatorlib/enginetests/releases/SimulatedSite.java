@@ -96,7 +96,7 @@ final class SimulatedSite implements Site, AutoCloseable {
 
             @Override
             public void serve(PrivateKey key, List<X509Certificate> chain) {
-                server.webhooks((config, review) -> answer.apply(review));
+                server.webhooks((_, review) -> answer.apply(review));
             }
 
             @Override

@@ -47,7 +47,7 @@ final class SpecTypes {
     @SuppressWarnings("unchecked") // callers reach the components by reflection
     synchronized Class<Object> of(Version version) {
         return (Class<Object>) compiled.computeIfAbsent(
-                List.of(version.fields(), version.rules()), any -> compile(version.fields(), version.rules()));
+                List.of(version.fields(), version.rules()), _ -> compile(version.fields(), version.rules()));
     }
 
     private Class<?> compile(Map<Field, Form> fields, int rules) {

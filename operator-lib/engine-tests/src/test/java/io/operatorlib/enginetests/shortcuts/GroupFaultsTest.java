@@ -78,7 +78,7 @@ class GroupFaultsTest {
     @Test
     void aCrashAtAnyRequestOfAGroupIsRepairedBeforeTheWorkloadAndThePruning() {
         var scenario = scenario(OWNER.reconcile(seen -> planChildren(seen).prune()))
-                .edit("rename the maps", APP, "a", any -> new Spec("new"));
+                .edit("rename the maps", APP, "a", _ -> new Spec("new"));
 
         var report = Chaos.of(1).crashPoints(scenario).orThrow();
 
@@ -137,7 +137,7 @@ class GroupFaultsTest {
                     paused.incrementAndGet();
                     try {
                         ports.scheduler().sleep(PAUSE);
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         // the reply had arrived already
                     }
                     paused.decrementAndGet();

@@ -200,7 +200,7 @@ class TogetherTest {
             run.sim.scheduler().fork("stop", () -> {
                 try {
                     atStop.set(Objects.requireNonNull(run.operator).stop(TRIP.multipliedBy(10)) ? run.inFlight : -1);
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
             });

@@ -51,7 +51,7 @@ class UndecodableChildrenTest {
         try (var sim = Sim.seeded(1)) {
             var cluster = SimCluster.running(
                     sim,
-                    ports -> Operator.named("apps")
+                    _ -> Operator.named("apps")
                             .crd(Crd.hub(APP))
                             .controller(Controller.of(APP)
                                     .owns(V1Deployment.class)

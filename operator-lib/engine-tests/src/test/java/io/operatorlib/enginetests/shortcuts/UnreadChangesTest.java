@@ -142,7 +142,7 @@ class UnreadChangesTest {
 
     @Test
     void aControllerThatLooksUpObjectsSeesEveryChange() {
-        start(owner.looksUp(V1Pod.class, seen -> Set.of("a")), seen -> PLAN.apply(desired(seen)));
+        start(owner.looksUp(V1Pod.class, _ -> Set.of("a")), seen -> PLAN.apply(desired(seen)));
 
         assertThat(countReconcilesAfter(UNREAD)).isOne();
     }

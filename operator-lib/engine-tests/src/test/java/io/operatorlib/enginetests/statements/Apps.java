@@ -94,7 +94,7 @@ final class Apps implements AutoCloseable {
     void start(ControllerOptions options, Controller<?, ?>... controllers) {
         var operator = Operator.named("apps").crd(Crd.hub(controllers[0].kind()));
         for (Controller<?, ?> controller : controllers) {
-            operator = operator.controller(controller.handles(Call.class, (call, seen, context) -> {
+            operator = operator.controller(controller.handles(Call.class, (call, _, _) -> {
                 if (call.what().equals("fail")) {
                     throw new ActionRejectedException("Refused", "the test asks for it");
                 }
@@ -119,7 +119,7 @@ final class Apps implements AutoCloseable {
     /** Creates or edits a resource, and lets all that follows happen. */
     void declare(String name, String text) {
         if (exists(name)) {
-            cluster.edit(APP, name, before -> new Spec(text));
+            cluster.edit(APP, name, _ -> new Spec(text));
         } else {
             cluster.create(APP, name, new Spec(text));
         }

@@ -61,7 +61,7 @@ class BackupJobsTest {
     @ValueSource(strings = {"rollout", "expiring", "plain", "action"})
     void anUpgradeDuringACleanupTakesNoBackupAfterTheDrop(String form) {
         var controller = controller()
-                .reconcile(seen -> plan())
+                .reconcile(_ -> plan())
                 .cleanup(
                         FINALIZER,
                         seen -> backUp(seen, form, "dump")

@@ -157,7 +157,7 @@ class ClaimMarkTest {
     void aJobThatEndsWhileTheOperatorIsAwayCountsAlthoughTheNextPlanPrunesIt() {
         start(Form.JOB, /* onClaim= */ true);
         createAndAwaitJob();
-        apps.start(Controller.of(APP).reconcile(seen -> Plan.withoutStatus()));
+        apps.start(Controller.of(APP).reconcile(_ -> Plan.withoutStatus()));
         apps.declare("a", "suspended");
         assertThat(readMark(0)).isEmpty();
 
@@ -409,7 +409,7 @@ class ClaimMarkTest {
                 Controller.of(APP)
                         .owns(V1StatefulSet.class)
                         .owns(V1Job.class)
-                        .referencesLocal(V1PersistentVolumeClaim.class, app -> listClaims())
+                        .referencesLocal(V1PersistentVolumeClaim.class, _ -> listClaims())
                         .reconcile(seen -> seen.spec().text().equals("suspended")
                                 ? plan().prune()
                                 : addImport(plan().applyAndWait(database(seen)), seen, form, onClaim)

@@ -79,7 +79,7 @@ class ConcealedSecretsTest {
                 traces.add(problem);
             }
         };
-        apps.surroundings = environment -> environment.tracing((controller, namespace, name) -> trace);
+        apps.surroundings = environment -> environment.tracing((_, _, _) -> trace);
         log.start();
         logger.addAppender(log);
         logger.setLevel(Level.DEBUG);
@@ -95,7 +95,7 @@ class ConcealedSecretsTest {
     }
 
     private static Controller<Spec, Status> referring() {
-        return Controller.of(APP).referencesLocal(V1Secret.class, any -> Set.of("admin"));
+        return Controller.of(APP).referencesLocal(V1Secret.class, _ -> Set.of("admin"));
     }
 
     private static String read(V1Secret secret, String key) {
@@ -135,7 +135,7 @@ class ConcealedSecretsTest {
                         return new Version(sql.getMetaData().getDatabaseMajorVersion());
                     }
                 })
-                .reconcile(seen -> plan()));
+                .reconcile(_ -> plan()));
 
         apps.declare("a", "");
 
@@ -178,20 +178,20 @@ class ConcealedSecretsTest {
                     case "referenced" -> referring().reconcile(seen -> refuse(readWatched(seen, "password")));
                     case "mapped" ->
                         controller
-                                .watches(V1Secret.class, any -> Set.of(new ResourceKey("default", "a")))
+                                .watches(V1Secret.class, _ -> Set.of(new ResourceKey("default", "a")))
                                 .reconcile(seen -> refuse(readWatched(seen, "password")));
                     case "tested" ->
                         controller
-                                .watches(V1Secret.class, (app, secret) -> refuse(read(secret, "password")))
-                                .reconcile(seen -> plan());
+                                .watches(V1Secret.class, (_, secret) -> refuse(read(secret, "password")))
+                                .reconcile(_ -> plan());
                     case "transformed" ->
                         controller
-                                .referencesLocal(logins, any -> Set.of("admin"))
+                                .referencesLocal(logins, _ -> Set.of("admin"))
                                 .reconcile(seen ->
                                         refuse(seen.watched(Login.class).get(0).text()));
                     case "looked up" ->
                         controller
-                                .looksUp(V1Secret.class, any -> Set.of("admin"))
+                                .looksUp(V1Secret.class, _ -> Set.of("admin"))
                                 .reconcile(seen -> refuse(
                                         read(seen.lookedUp(V1Secret.class).get(0), "password")));
                     default ->
@@ -199,7 +199,7 @@ class ConcealedSecretsTest {
                                 .reads(
                                         V1Secret.class,
                                         Login.class,
-                                        (seen, secrets) -> new Login(
+                                        (_, secrets) -> new Login(
                                                 read(secrets.apply("admin").orElseThrow(), "password")))
                                 .reconcile(seen -> seen.externalState(Login.class)
                                         .known()
@@ -218,8 +218,8 @@ class ConcealedSecretsTest {
         var versions = Selection.of(V1Secret.class)
                 .transform(Version.class, secret -> new Version(Integer.parseInt(read(secret, "password"))));
         apps.start(Controller.of(APP)
-                .referencesLocal(versions, any -> Set.of("admin"))
-                .reconcile(seen -> plan()));
+                .referencesLocal(versions, _ -> Set.of("admin"))
+                .reconcile(_ -> plan()));
 
         apps.declare("a", "");
 
@@ -231,7 +231,7 @@ class ConcealedSecretsTest {
     void aMapperThatFailsOnAValueDoesNotShowIt() {
         apps.start(Controller.of(APP)
                 .watches(V1Secret.class, secret -> refuse(read(secret, "password")))
-                .reconcile(seen -> plan()));
+                .reconcile(_ -> plan()));
 
         apps.declare("a", "admin");
 
@@ -242,7 +242,7 @@ class ConcealedSecretsTest {
     @Test
     void aGeneratedPasswordIsConcealedInTheNameOfAnAction() {
         apps.start(Apps.controller()
-                .handles(LogIn.class, (action, seen, context) -> refuse(action.password()))
+                .handles(LogIn.class, (action, _, _) -> refuse(action.password()))
                 .reconcile(seen -> {
                     var plan = plan().generate(Apps.login(seen));
                     return seen.owned(V1Secret.class, "a-login")
@@ -259,7 +259,7 @@ class ConcealedSecretsTest {
     @Test
     void aValueIsConcealedBeforeItsSecretIsApplied() {
         apps.start(Apps.controller()
-                .handles(LogIn.class, (action, seen, context) -> refuse(action.password()))
+                .handles(LogIn.class, (action, _, _) -> refuse(action.password()))
                 .reconcile(seen -> plan().run(new LogIn(PASSWORD))
                         .apply(new V1Secret().metadata(seen.childMeta("copy")).putStringDataItem("token", PASSWORD))));
 
@@ -274,12 +274,12 @@ class ConcealedSecretsTest {
         apps.start(Controller.of(APP)
                 .handles(
                         LogIn.class,
-                        (action, seen, context) -> refuse(read(
+                        (_, _, context) -> refuse(read(
                                 context.client()
                                         .get(V1Secret.class, new ResourceKey("default", "admin"))
                                         .orElseThrow(),
                                 "password")))
-                .reconcile(seen -> plan().run(new LogIn(""))));
+                .reconcile(_ -> plan().run(new LogIn(""))));
 
         apps.declare("a", "");
 
@@ -307,7 +307,7 @@ class ConcealedSecretsTest {
     void aConditionInAFieldOfTheStatusIsConcealed() {
         var kind = Kind.of(APP.group(), "v1", "App", Spec.class, WithConditions.class);
         apps.start(Controller.of(kind)
-                .referencesLocal(V1Secret.class, any -> Set.of("admin"))
+                .referencesLocal(V1Secret.class, _ -> Set.of("admin"))
                 .reconcile(seen -> Plan.of(new WithConditions(List.of(new V1Condition()
                         .type("Ready")
                         .status("False")
@@ -321,7 +321,7 @@ class ConcealedSecretsTest {
 
     @Test
     void aFormerPasswordStaysConcealedAndTheStatusDoesNotChange() {
-        apps.start(referring().reconcile(seen -> refuse(PASSWORD)));
+        apps.start(referring().reconcile(_ -> refuse(PASSWORD)));
         apps.declare("a", "");
         var before = apps.get("a");
 
@@ -335,7 +335,7 @@ class ConcealedSecretsTest {
     @Test
     void anAdmissionFunctionThatThrowsDoesNotLogASecretThatItHasLookedUp() {
         var webhook = AdmissionWebhook.of(APP)
-                .looksUp(V1Secret.class, any -> Set.of("admin"))
+                .looksUp(V1Secret.class, _ -> Set.of("admin"))
                 .validates(
                         request -> refuse(read(request.lookedUp(V1Secret.class).get(0), "password")));
         var reviews = new AdmissionReviews(

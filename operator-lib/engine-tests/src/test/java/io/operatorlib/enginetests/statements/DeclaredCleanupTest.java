@@ -97,7 +97,7 @@ class DeclaredCleanupTest {
     void aResourceThatWasNeverReadyCanBeDeleted() {
         apps.start(controller()
                 .reconcile(seen -> plan().applyAndWait(server(seen, "broken")).apply(job(seen, "schema")))
-                .cleanup(FINALIZER, seen -> plan().run(new Call("unregister"))));
+                .cleanup(FINALIZER, _ -> plan().run(new Call("unregister"))));
         apps.declare("a", "");
 
         apps.delete("a");
@@ -110,7 +110,7 @@ class DeclaredCleanupTest {
     @ValueSource(strings = {"rollout", "applied", "created", "failure", "wait"})
     void anUnfinishedIndependentPartKeepsTheFinalizer(String step) {
         apps.start(controller()
-                .reconcile(seen -> plan())
+                .reconcile(_ -> plan())
                 .cleanup(
                         FINALIZER,
                         seen -> plan().independently(part -> switch (seen.spec().text()) {
@@ -133,7 +133,7 @@ class DeclaredCleanupTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void eachDeletionWaitsForAJobOfItsOwnAlthoughThatHasNoOwner(boolean created) {
-        apps.start(Controller.of(APP).reconcile(seen -> plan()).cleanup(FINALIZER, seen -> {
+        apps.start(Controller.of(APP).reconcile(_ -> plan()).cleanup(FINALIZER, seen -> {
             V1Job export =
                     Apps.plainJob(new V1ObjectMeta().name("export"), seen.spec().text());
             return (created ? plan().create(export) : plan().apply(export)).run(new Call("drop"));
@@ -152,7 +152,7 @@ class DeclaredCleanupTest {
     @Test
     void aResourceThatWasRescuedFromItsDeletionGetsANewLastBackup() {
         apps.start(controller()
-                .reconcile(seen -> plan())
+                .reconcile(_ -> plan())
                 .cleanup(FINALIZER, seen -> plan().apply(job(seen, "backup")).run(new Call("fail"))));
         apps.declare("a", "");
         apps.delete("a");
@@ -173,8 +173,8 @@ class DeclaredCleanupTest {
                 .cleanup(
                         "example.com/first",
                         app -> app.spec().text().equals("both"),
-                        seen -> plan().run(new Call("first")))
-                .cleanup(FINALIZER, seen -> plan().run(new Call("second"))));
+                        _ -> plan().run(new Call("first")))
+                .cleanup(FINALIZER, _ -> plan().run(new Call("second"))));
         apps.declare("a", "both");
         apps.declare("a", "one");
         assertThat(Json.list(apps.get("a"), "metadata", "finalizers")).hasSize(1);
@@ -190,10 +190,10 @@ class DeclaredCleanupTest {
     void aCleanupThatIsTurnedOffRightBeforeTheDeletionDoesNotRun() {
         apps.start(controller()
                 .reconcile(DeclaredCleanupTest::serve)
-                .cleanup(FINALIZER, app -> app.spec().text().equals("drop"), seen -> plan().run(new Call("drop"))));
+                .cleanup(FINALIZER, app -> app.spec().text().equals("drop"), _ -> plan().run(new Call("drop"))));
         apps.declare("a", "drop");
 
-        apps.cluster.edit(Apps.APP, "a", before -> new Spec("keep"));
+        apps.cluster.edit(Apps.APP, "a", _ -> new Spec("keep"));
         apps.delete("a");
 
         assertThat(apps.calls).isEmpty();
@@ -204,15 +204,14 @@ class DeclaredCleanupTest {
     void theStatusThatACleanupReportsTurnsNoCleanupOff() {
         Predicate<Resource<Spec, Status>> isProvisioned = app -> new Status(0).equals(app.status());
         apps.start(controller()
-                .reconcile(seen -> plan())
+                .reconcile(_ -> plan())
                 .cleanup(
                         "example.com/first",
                         isProvisioned,
                         seen -> Plan.of(new Status(1))
                                 .waitUntil(seen.spec().text().equals("saved"), "it is saved")
                                 .run(new Call("first")))
-                .cleanup(
-                        FINALIZER, isProvisioned, seen -> Plan.of(new Status(2)).run(new Call("second"))));
+                .cleanup(FINALIZER, isProvisioned, _ -> Plan.of(new Status(2)).run(new Call("second"))));
         apps.declare("a", "");
         apps.declare("a", "provisioned");
         apps.delete("a");
@@ -258,12 +257,12 @@ class DeclaredCleanupTest {
     @Test
     void whileDeletedPlansOnlyAfterTheCleanupHasEnded() {
         apps.start(controller()
-                .reconcile(seen -> plan())
+                .reconcile(_ -> plan())
                 .cleanup(
                         FINALIZER,
                         seen -> plan().waitUntil(seen.spec().text().equals("go"), "the test goes on")
                                 .run(new Call("cleanup")))
-                .whileDeleted(seen -> plan().run(new Call("afterwards"))));
+                .whileDeleted(_ -> plan().run(new Call("afterwards"))));
         apps.declare("a", "");
         apps.patchMetadata("a", "{'finalizers':['" + FINALIZER + "','example.com/other']}");
 
@@ -276,7 +275,7 @@ class DeclaredCleanupTest {
 
     @Test
     void theDeletionDoesNotWaitForWhileDeleted() {
-        apps.start(controller().reconcile(seen -> plan()).whileDeleted(seen -> plan().waitUntil(false, "it is time")));
+        apps.start(controller().reconcile(_ -> plan()).whileDeleted(_ -> plan().waitUntil(false, "it is time")));
         apps.declare("a", "");
 
         apps.delete("a");
@@ -286,18 +285,18 @@ class DeclaredCleanupTest {
 
     @Test
     void whatHasNoDefaultIsDemandedWhenTheOperatorIsBuilt() {
-        var plain = controller().reconcile(seen -> plan());
+        var plain = controller().reconcile(_ -> plan());
         var operator = Operator.named("apps");
 
         assertThatThrownBy(() -> operator.controller(plain).controller(plain)).hasMessageContaining(".reconcile(name,");
-        assertThatThrownBy(() -> operator.controller(controller().cleanup(FINALIZER, seen -> plan())))
+        assertThatThrownBy(() -> operator.controller(controller().cleanup(FINALIZER, _ -> plan())))
                 .hasMessageContaining("has no reconciler");
     }
 
     @Test
     void readyNamesTheStepForWhichTheCleanupWaitsNow() {
         apps.start(controller()
-                .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")))
+                .reconcile(_ -> plan().condition(Condition.ready(true, "Serving", "")))
                 .cleanup(
                         FINALIZER,
                         seen -> Plan.<Apps.Status>withoutStatus()

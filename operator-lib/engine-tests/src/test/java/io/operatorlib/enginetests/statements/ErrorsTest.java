@@ -42,18 +42,18 @@ class ErrorsTest {
 
     private void start(Error error) {
         apps.start(Apps.controller()
-                .handles(Register.class, (action, seen, context) -> {
+                .handles(Register.class, (_, _, _) -> {
                     if (fails) {
                         throw error;
                     }
                 })
-                .cleanup(Apps.FINALIZER, seen -> {
+                .cleanup(Apps.FINALIZER, _ -> {
                     if (fails) {
                         throw error;
                     }
                     return Plan.withoutStatus();
                 })
-                .reconcile(seen -> Plan.of(new Apps.Status(0))
+                .reconcile(_ -> Plan.of(new Apps.Status(0))
                         .run(new Register())
                         .condition(Condition.ready(true, "Registered", ""))));
         apps.declare("a", "one");
@@ -64,7 +64,7 @@ class ErrorsTest {
     private static OperatorEnvironment ignoreCaughtErrors(OperatorEnvironment environment) {
         Scheduler simulated = environment.scheduler();
         return OperatorEnvironment.of(
-                environment.kubeApi(), Reflection.newProxy(Scheduler.class, (proxy, method, arguments) -> {
+                environment.kubeApi(), Reflection.newProxy(Scheduler.class, (_, method, arguments) -> {
                     try {
                         return method.getName().equals("caught") ? null : method.invoke(simulated, arguments);
                     } catch (InvocationTargetException e) {

@@ -84,10 +84,10 @@ class FailedPollTest {
         logger.addAppender(log);
         logger.setLevel(Level.DEBUG);
         try {
-            var leaking = Controller.of(APP).polls(Remote.class, Duration.ofHours(1), seen -> {
+            var leaking = Controller.of(APP).polls(Remote.class, Duration.ofHours(1), _ -> {
                 throw new SQLException("no connection to ?password=test-only");
             });
-            apps.start(leaking.reconcile(seen -> plan()));
+            apps.start(leaking.reconcile(_ -> plan()));
             apps.declare("leaking", "");
         } finally {
             logger.detachAppender(log);
@@ -106,7 +106,7 @@ class FailedPollTest {
     @Test
     void theFailureEndsAlthoughThePlanIsEmpty() {
         down = true;
-        apps.start(polling().reconcile(seen -> Plan.withoutStatus()));
+        apps.start(polling().reconcile(_ -> Plan.withoutStatus()));
         apps.declare("a", "");
         apps.declare("b", "");
         assertThat(apps.reconciled("a")).startsWith("False PollFailed");
@@ -122,7 +122,7 @@ class FailedPollTest {
     @Test
     void theAnswerOfAnotherPollDoesNotHideTheFailure() {
         apps.start(polling()
-                .polls(Quota.class, Duration.ofHours(1), seen -> {
+                .polls(Quota.class, Duration.ofHours(1), _ -> {
                     throw new IOException("503");
                 })
                 .reconcile(FailedPollTest::follow));
@@ -135,18 +135,18 @@ class FailedPollTest {
     @Test
     void aSlowAnswerDelaysTheVerdictOnAnEditAndARestartKeepsIt() {
         var slow = Controller.of(APP)
-                .polls(Remote.class, Duration.ofHours(1), seen -> {
+                .polls(Remote.class, Duration.ofHours(1), _ -> {
                     apps.scheduler().sleep(Duration.ofSeconds(3));
                     if (down) {
                         throw new IOException("503");
                     }
                     return new Remote("");
                 })
-                .reconcile(seen -> plan().condition(Condition.ready(true, "Serving", "")));
+                .reconcile(_ -> plan().condition(Condition.ready(true, "Serving", "")));
         apps.start(slow);
         apps.declare("a", "small");
 
-        apps.cluster.edit(APP, "a", spec -> new Spec("large"));
+        apps.cluster.edit(APP, "a", _ -> new Spec("large"));
         apps.sim.pass(Duration.ofSeconds(2));
         assertThat(apps.reconciled("a")).startsWith("False PollPending");
         assertThat(apps.condition("a", "Ready")).startsWith("Unknown");
@@ -182,10 +182,10 @@ class FailedPollTest {
                 .reads(
                         V1Secret.class,
                         Remote.class,
-                        (seen, secrets) -> new Remote(secrets.apply("optional")
+                        (_, secrets) -> new Remote(secrets.apply("optional")
                                 .orElseThrow(IOException::new)
                                 .getType()))
-                .reconcile(seen -> plan()));
+                .reconcile(_ -> plan()));
 
         apps.declare("a", "");
 
@@ -210,7 +210,7 @@ class FailedPollTest {
     }
 
     private Controller<Spec, Status> polling() {
-        return controller().polls(Remote.class, Duration.ofHours(1), seen -> {
+        return controller().polls(Remote.class, Duration.ofHours(1), _ -> {
             polls++;
             if (down) {
                 throw new IOException("503");

@@ -39,7 +39,7 @@ class LeftChildrenTest {
     @BeforeEach
     void start() {
         apps.start(Apps.controller()
-                .cleanup(FINALIZER, seen -> plan().waitUntil(false, "the backup"))
+                .cleanup(FINALIZER, _ -> plan().waitUntil(false, "the backup"))
                 .reconcile(LeftChildrenTest::reconcile));
     }
 
@@ -108,7 +108,7 @@ class LeftChildrenTest {
         leave("claim");
         // the library reads such a child from the API server, with the managed fields of its hold
         apps.start(Controller.of(APP)
-                .owns(Selection.of(V1PersistentVolumeClaim.class).transform(String.class, any -> ""))
+                .owns(Selection.of(V1PersistentVolumeClaim.class).transform(String.class, _ -> ""))
                 .reconcile(LeftChildrenTest::reconcile));
 
         apps.declare("a", "nothing");

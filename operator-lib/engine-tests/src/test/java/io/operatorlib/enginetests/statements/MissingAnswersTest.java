@@ -56,7 +56,7 @@ class MissingAnswersTest {
     }
 
     private Controller<Spec, Status> polling() {
-        return Apps.controller().polls(Shards.class, Duration.ofSeconds(30), seen -> {
+        return Apps.controller().polls(Shards.class, Duration.ofSeconds(30), _ -> {
             apps.scheduler().sleep(Duration.ofSeconds(2));
             if (down) {
                 throw new IOException("connection refused");
@@ -466,7 +466,7 @@ class MissingAnswersTest {
                         seen -> plan().apply(Apps.plainJob(
                                 seen.childMeta("backup"),
                                 "backup:" + readShards(seen).size())))
-                .reconcile(seen -> plan()));
+                .reconcile(_ -> plan()));
         apps.declare("a", "");
         down = true;
         apps.settle();
@@ -487,7 +487,7 @@ class MissingAnswersTest {
                         FINALIZER,
                         seen -> (readShards(seen).isEmpty() ? plan() : plan().run(new Call("back up")))
                                 .run(new Call("drop")))
-                .reconcile(seen -> plan()));
+                .reconcile(_ -> plan()));
         apps.declare("a", "");
         down = true;
         apps.settle();
@@ -556,7 +556,7 @@ class MissingAnswersTest {
 
     @Test
     void aCleanupThatHasReadTheStateWaitsForTheAnswer() {
-        apps.start(polling().cleanup(FINALIZER, MissingAnswersTest::dropShards).reconcile(seen -> plan()));
+        apps.start(polling().cleanup(FINALIZER, MissingAnswersTest::dropShards).reconcile(_ -> plan()));
         apps.declare("a", "");
         down = true;
         apps.settle();
@@ -576,7 +576,7 @@ class MissingAnswersTest {
     @Test
     void aCleanupThatHasNotReadTheStateEndsDuringAnOutage() {
         apps.start(polling()
-                .cleanup(FINALIZER, seen -> plan().run(new Call("drop")))
+                .cleanup(FINALIZER, _ -> plan().run(new Call("drop")))
                 .reconcile(MissingAnswersTest::planClaims));
         apps.declare("a", "");
         down = true;
@@ -591,7 +591,7 @@ class MissingAnswersTest {
     void aFailureThatTheControllerExpectsIsAnAnswer() {
         apps.start(
                 ControllerOptions.of(APP).expectsFailedPolls(),
-                polling().cleanup(FINALIZER, MissingAnswersTest::dropShards).reconcile(seen -> plan()));
+                polling().cleanup(FINALIZER, MissingAnswersTest::dropShards).reconcile(_ -> plan()));
         apps.declare("a", "");
         down = true;
         apps.settle();

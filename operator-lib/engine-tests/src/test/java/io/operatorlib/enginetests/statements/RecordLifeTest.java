@@ -82,7 +82,7 @@ class RecordLifeTest {
     void pruningForgetsNoJobOfAnotherController() {
         apps.start(
                 controller().reconcile("search", RecordLifeTest::search),
-                controller().reconcile("other", seen -> plan().prune()));
+                controller().reconcile("other", _ -> plan().prune()));
         apps.declare("a", "on");
 
         apps.cluster.delete(V1Job.class, "a-job");
@@ -131,7 +131,7 @@ class RecordLifeTest {
                         .toString())
                 .contains("/job.a-job", "/secret.a-login");
 
-        apps.cluster.edit(sandbox, "a", before -> new Spec("off"));
+        apps.cluster.edit(sandbox, "a", _ -> new Spec("off"));
         apps.settle();
 
         assertThat(apps.cluster.get(sandbox, "a").orElseThrow().getMetadata().getAnnotations())
@@ -167,7 +167,7 @@ class RecordLifeTest {
 
     @Test
     void twoControllersCannotShareTheKeyOfAnAction() {
-        Reconciler<Spec, Status> register = seen -> plan().runOnce("registered", "yes", new Call("register"));
+        Reconciler<Spec, Status> register = _ -> plan().runOnce("registered", "yes", new Call("register"));
         apps.start(controller().reconcile("one", register), controller().reconcile("two", register));
 
         apps.declare("a", "");

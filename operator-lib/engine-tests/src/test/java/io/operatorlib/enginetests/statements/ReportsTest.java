@@ -196,22 +196,22 @@ class ReportsTest {
 
     @Test
     void aDeletionThatHangsOnAFinalizerOfAnEarlierReleaseSaysSo() {
-        apps.start(Apps.controller().cleanup(FINALIZER, seen -> plan()).reconcile(seen -> plan()));
+        apps.start(Apps.controller().cleanup(FINALIZER, _ -> plan()).reconcile(_ -> plan()));
         apps.declare("a", "");
-        apps.start(seen -> plan());
+        apps.start(_ -> plan());
 
         apps.delete("a");
         assertThat(apps.reconciled("a"))
                 .startsWith("False FinalizerNotDeclared")
                 .contains(FINALIZER);
 
-        apps.start(Apps.controller().cleanup(FINALIZER, seen -> plan()).reconcile(seen -> plan()));
+        apps.start(Apps.controller().cleanup(FINALIZER, _ -> plan()).reconcile(_ -> plan()));
         assertThat(apps.exists("a")).isFalse();
     }
 
     @Test
     void theFinalizerOfAnotherClientIsNotReported() {
-        apps.start(Apps.controller().cleanup(FINALIZER, seen -> plan()).reconcile(seen -> plan()));
+        apps.start(Apps.controller().cleanup(FINALIZER, _ -> plan()).reconcile(_ -> plan()));
         apps.cluster.create(APP, "a", new Apps.Spec(""));
         apps.patchMetadata("a", "{'finalizers':['other.example.com/keep']}");
 

@@ -70,7 +70,7 @@ class SharedObjectsTest {
 
     @Test
     void resourcesShareASecretThatIsNobodysChild() {
-        apps.start(seen -> plan().generate(GeneratedSecret.of(new V1Secret().metadata(new V1ObjectMeta().name("key")))
+        apps.start(_ -> plan().generate(GeneratedSecret.of(new V1Secret().metadata(new V1ObjectMeta().name("key")))
                 .password("key")
                 .retained()));
         apps.declare("a", "");

@@ -143,7 +143,7 @@ class StepOrderTest {
 
     @Test
     void aPlanThatWaitsIsNotRetried() {
-        apps.start(seen -> plan().run(new Call("before")).waitUntil(false, "the queue is empty"));
+        apps.start(_ -> plan().run(new Call("before")).waitUntil(false, "the queue is empty"));
         apps.declare("a", "");
         apps.calls.clear();
 

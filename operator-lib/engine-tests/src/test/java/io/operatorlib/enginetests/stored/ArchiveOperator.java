@@ -56,7 +56,7 @@ final class ArchiveOperator {
     static Operator create(Map<String, Map<String, Account>> accounts, Consumer<String> actions) {
         var system = ExternalSystem.withUniqueKeys(
                         ARCHIVE, "example.com/accounts", meta -> "test/archives/" + meta.key())
-                .credentials(archive -> "admin")
+                .credentials(_ -> "admin")
                 .kind(ACCOUNT, new Accounts(accounts, actions));
         return Operator.named("archive-operator")
                 .namespaces(List.of("archives"))
@@ -65,12 +65,11 @@ final class ArchiveOperator {
                         .owns(V1PersistentVolumeClaim.class)
                         .owns(V1Job.class)
                         .owns(V1Deployment.class)
-                        .referencesLocal(V1Secret.class, archive -> Set.of("login"))
+                        .referencesLocal(V1Secret.class, _ -> Set.of("login"))
                         .manages(system)
                         .handles(
                                 Tell.class,
-                                (tell, seen, context) ->
-                                        actions.accept(seen.meta().name() + ": " + tell.what()))
+                                (tell, seen, _) -> actions.accept(seen.meta().name() + ": " + tell.what()))
                         .cleanup("example.com/archive", ArchiveOperator::close)
                         .reconcile(ArchiveOperator::reconcile));
     }
@@ -153,7 +152,7 @@ final class ArchiveOperator {
         }
 
         private Map<String, Account> findOwned(ExternalCall call) {
-            return byOwner.computeIfAbsent(call.owner(), any -> new HashMap<>());
+            return byOwner.computeIfAbsent(call.owner(), _ -> new HashMap<>());
         }
     }
 }

@@ -73,7 +73,7 @@ final class LedgerOperator {
                 .controller(Controller.of(LEDGER)
                         .owns(V1Secret.class)
                         .owns(V1Job.class)
-                        .handles(Tell.class, (tell, seen, context) -> {
+                        .handles(Tell.class, (tell, seen, _) -> {
                             if (seen.spec().refuse()) {
                                 throw new IOException("spec.refuse is set");
                             }

@@ -45,7 +45,7 @@ final class ShelfOperator {
         ExternalKind<Box> box = identified ? plain.identifiedBy(Box::id) : plain;
         var system = ExternalSystem.withUniqueKeys(SHELF, "example.com/boxes", meta -> meta.name())
                 .kind(box, new Boxes(boxes, actions))
-                .keptIf(shelf -> false)
+                .keptIf(_ -> false)
                 .callsPerSecond(1000);
         return Operator.named("shelf-operator")
                 .namespaces(List.of("shelves"))

@@ -48,7 +48,7 @@ final class ShopOperator {
                         .owns(V1ConfigMap.class)
                         .owns(V1Job.class)
                         .owns(V1Deployment.class)
-                        .handles(Tell.class, (tell, seen, context) -> actions.accept(tell.what()))
+                        .handles(Tell.class, (tell, _, _) -> actions.accept(tell.what()))
                         .cleanup("example.com/shop", ShopOperator::close)
                         .reconcile("shop", ShopOperator::reconcile))
                 .controller(Controller.of(SHOP)

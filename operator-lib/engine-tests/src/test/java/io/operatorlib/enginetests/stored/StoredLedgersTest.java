@@ -26,7 +26,7 @@ class StoredLedgersTest {
 
     private final List<String> actions = new ArrayList<>();
     private final Sim sim = Sim.seeded(1);
-    private final SimCluster cluster = SimCluster.running(sim, ports -> LedgerOperator.create(actions::add));
+    private final SimCluster cluster = SimCluster.running(sim, _ -> LedgerOperator.create(actions::add));
 
     @BeforeEach
     void loadTheObjectsWhileTheOperatorIsDown() throws IOException {

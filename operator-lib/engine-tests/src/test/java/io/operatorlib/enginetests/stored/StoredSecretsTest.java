@@ -36,7 +36,7 @@ class StoredSecretsTest {
     private final Sim sim = Sim.seeded(1);
     private final SimCluster cluster = SimCluster.running(
             sim,
-            ports -> Operator.named("vaults")
+            _ -> Operator.named("vaults")
                     .crd(Crd.hub(VAULT))
                     .controller(Controller.of(VAULT).owns(V1Secret.class).reconcile(StoredSecretsTest::reconcile)));
 
@@ -102,7 +102,7 @@ class StoredSecretsTest {
     }
 
     private void resume(String rotate) {
-        cluster.edit(VAULT, "first", any -> new Spec(false, rotate));
+        cluster.edit(VAULT, "first", _ -> new Spec(false, rotate));
         sim.pass(SETTLING);
     }
 

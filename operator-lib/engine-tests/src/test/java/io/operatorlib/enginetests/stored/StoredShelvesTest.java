@@ -151,7 +151,7 @@ class StoredShelvesTest {
 
     private static Map<String, String> nameBoxes(IntStream numbers) {
         return numbers.mapToObj(number -> "box-" + number)
-                .collect(Collectors.toMap(name -> name, any -> "", (first, any) -> first, TreeMap::new));
+                .collect(Collectors.toMap(name -> name, _ -> "", (first, _) -> first, TreeMap::new));
     }
 
     private String readReconciledReason(String name) {

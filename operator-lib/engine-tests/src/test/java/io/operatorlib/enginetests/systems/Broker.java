@@ -62,15 +62,15 @@ final class Broker implements AutoCloseable {
     final List<Call> calls = new ArrayList<>();
 
     /** Gets the method and the name of each call first, and may throw. */
-    BiConsumer<String, ExternalCall> fault = (what, call) -> {};
+    BiConsumer<String, ExternalCall> fault = (_, _) -> {};
 
     UnaryOperator<Operator> extension = operator -> operator;
     UnaryOperator<Controller<Spec, Status>> declarations = controller -> controller;
     ExternalKind<Queue> queueKind = QUEUE;
-    Predicate<Spec> hangs = spec -> false;
+    Predicate<Spec> hangs = _ -> false;
 
     /** How long a call takes, by its method and name. */
-    BiFunction<String, Spec, Duration> latency = (what, spec) -> Duration.ZERO;
+    BiFunction<String, Spec, Duration> latency = (_, _) -> Duration.ZERO;
 
     /** Like a blocking read from a socket. */
     boolean ignoresInterrupts;
@@ -96,7 +96,7 @@ final class Broker implements AutoCloseable {
         cluster.operator(ports -> {
             var system = ExternalSystem.withUniqueKeys(TENANT, "example.com/broker", meta -> "east/" + meta.key())
                     .credentials(tenant -> tenant.spec().secret())
-                    .keptIf(tenant -> false)
+                    .keptIf(_ -> false)
                     .kind(USER, observe(ports, simulatedUsers.client(ports), () -> usersAnswer))
                     .kind(queueKind, observe(ports, simulatedQueues.client(ports), () -> true));
             extension
@@ -114,7 +114,7 @@ final class Broker implements AutoCloseable {
 
     @SuppressWarnings("unchecked") // a proxy of the same interface
     private <D> ExternalClient<D> observe(SimPorts ports, ExternalClient<D> client, BooleanSupplier answers) {
-        return Reflection.newProxy(ExternalClient.class, (proxy, method, arguments) -> {
+        return Reflection.newProxy(ExternalClient.class, (_, method, arguments) -> {
             var call = (ExternalCall) arguments[0];
             String what = method.getName() + " " + (arguments.length > 1 ? arguments[1] : call.owner());
             assertThat(call.credential("token")).isEqualTo("t0ken");
@@ -190,7 +190,7 @@ final class Broker implements AutoCloseable {
     void declare(String name, int size, String... names) {
         var spec = new Spec("admin", List.of(names), size);
         if (exists(name)) {
-            cluster.edit(TENANT, name, before -> spec);
+            cluster.edit(TENANT, name, _ -> spec);
         } else {
             cluster.create(TENANT, name, spec);
         }
@@ -208,7 +208,7 @@ final class Broker implements AutoCloseable {
     }
 
     void failCalls(String start) {
-        fault = (what, call) -> {
+        fault = (what, _) -> {
             if (what.startsWith(start)) {
                 throw new UncheckedIOException("503", new IOException());
             }
@@ -216,7 +216,7 @@ final class Broker implements AutoCloseable {
     }
 
     void recover() {
-        fault = (what, call) -> {};
+        fault = (_, _) -> {};
         settle();
     }
 

@@ -72,10 +72,10 @@ class CallLimitTest {
         broker.start(system -> system.callsPerSecond(10));
         broker.declare("a", 1, "in");
         broker.declare("b", 1, "out");
-        broker.fault = (what, call) -> {
+        broker.fault = (what, _) -> {
             if (what.startsWith(refused)) {
                 broker.calls.clear();
-                broker.fault = (next, any) -> {};
+                broker.fault = (_, _) -> {};
                 throw new RetryAfterException(Duration.ofMinutes(5), "429");
             }
         };
@@ -103,7 +103,7 @@ class CallLimitTest {
         broker.sim.pass(Duration.ofSeconds(5));
         assertThat(broker.isReady("a")).isTrue();
 
-        broker.hangs = spec -> false;
+        broker.hangs = _ -> false;
         broker.settle();
         assertThat(names).allMatch(broker::isReady);
     }

@@ -76,7 +76,7 @@ class ChangedOwnerKeyTest {
             var system = ExternalSystem.of(
                             TENANT, "example.com/broker", (name, meta) -> name + "/tenants/" + meta.key())
                     .kind(kind, new PrefixedQueues())
-                    .keptIf(tenant -> false);
+                    .keptIf(_ -> false);
             Operator.named("tenants")
                     .crd(Crd.hub(TENANT))
                     .controller(Controller.of(TENANT)

@@ -65,7 +65,7 @@ record Cloud(Sim sim, SimCluster cluster, InMemoryObjects<Database> databases) {
         var cluster = SimCluster.running(sim, ports -> {
             var system = ExternalSystem.withUniqueKeys(APP, "example.com/cloud", meta -> "east/" + meta.key())
                     .kind(kind, simulated.client(ports))
-                    .keptIf(app -> false)
+                    .keptIf(_ -> false)
                     .listingDelay(LAG)
                     .interval(Duration.ofSeconds(20));
             return Operator.named("apps")

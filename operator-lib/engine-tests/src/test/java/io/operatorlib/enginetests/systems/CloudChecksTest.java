@@ -31,9 +31,9 @@ import testsupport.Slow;
 class CloudChecksTest {
     private static ChaosScenario<Cloud> changeDatabases() {
         return Cloud.scenario(DATABASE.comparedBy(Cloud::compare).holdsData().withoutIds())
-                .edit("another database", APP, "a", spec -> new Spec(List.of("orders", "users"), 2, null))
-                .edit("the first goes", APP, "a", spec -> new Spec(List.of("users"), 2, null))
-                .edit("it returns", APP, "a", spec -> new Spec(List.of("orders"), 2, null))
+                .edit("another database", APP, "a", _ -> new Spec(List.of("orders", "users"), 2, null))
+                .edit("the first goes", APP, "a", _ -> new Spec(List.of("users"), 2, null))
+                .edit("it returns", APP, "a", _ -> new Spec(List.of("orders"), 2, null))
                 .eventually("the App has exactly its databases", CloudChecksTest::hasItsDatabases);
     }
 

@@ -120,7 +120,7 @@ class ComparedObjectsTest {
     @Test
     void eachOfSeveralRestoredObjectsGetsThePasswordAgain() {
         Cloud cloud = create(COMPARED.holdsData().withoutIds(), /* withPassword= */ true);
-        cloud.cluster().edit(Cloud.APP, "a", spec -> new Cloud.Spec(List.of("orders", "stock"), 1, null));
+        cloud.cluster().edit(Cloud.APP, "a", _ -> new Cloud.Spec(List.of("orders", "stock"), 1, null));
         awaitReady(cloud);
         var backup = Map.copyOf(cloud.databases().objects());
         cloud.databases().objects().clear();

@@ -209,7 +209,7 @@ class DataObjectsTest {
     void theCleanupOfAResourceThatKeepsItsObjectsPrunesNoUnknownOne() {
         broker.declarations = controller -> controller.cleanup(
                 "example.com/last", seen -> Broker.planQueues(seen).prune(QUEUE));
-        broker.start(system -> system.keptIf(any -> true));
+        broker.start(system -> system.keptIf(_ -> true));
         broker.declare("a", 1, "old");
         Runnable restore = broker.cluster.server().backup();
         broker.declare("a", 1, "old", "newer");
@@ -247,7 +247,7 @@ class DataObjectsTest {
         broker.declare("a", 1, "in");
         restartWith(QUEUE.holdsData()
                 .withoutIds()
-                .comparedBy((found, wanted) -> Comparison.asWanted().waitIf(true, "stopped")));
+                .comparedBy((_, _) -> Comparison.asWanted().waitIf(true, "stopped")));
 
         lose("in");
 
@@ -315,7 +315,7 @@ class DataObjectsTest {
     void aRevertDuringTheDeletionsAsksNothing() {
         broker.start(system -> system.callsPerSecond(1));
         broker.declare("a", 1, "x", "y", "z");
-        broker.cluster.edit(TENANT, "a", spec -> new Spec("admin", List.of(), 1));
+        broker.cluster.edit(TENANT, "a", _ -> new Spec("admin", List.of(), 1));
         broker.sim.eventually(
                 Duration.ofMinutes(1),
                 "a queue is gone",
@@ -377,7 +377,7 @@ class DataObjectsTest {
 
     @Test
     void manyObjectsCauseNoMoreRequestsAndListingsThanOne() {
-        broker.latency = (what, spec) -> Duration.ofMillis(20);
+        broker.latency = (_, _) -> Duration.ofMillis(20);
         broker.start(system -> system.interval(Duration.ofHours(1)));
         broker.declare("warm-up", 1);
 

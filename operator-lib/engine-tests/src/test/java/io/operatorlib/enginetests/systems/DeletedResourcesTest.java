@@ -36,11 +36,11 @@ class DeletedResourcesTest {
 
     @Test
     void aCleanupOfKeptObjectsWaitsForNoNewListing() {
-        broker.declarations = controller -> controller.cleanup("example.com/backup", seen -> Plan.withoutStatus());
-        broker.start(system -> system.keptIf(any -> true));
+        broker.declarations = controller -> controller.cleanup("example.com/backup", _ -> Plan.withoutStatus());
+        broker.start(system -> system.keptIf(_ -> true));
         broker.declare("a", 1, "x");
         awaitListing();
-        broker.hangs = any -> true;
+        broker.hangs = _ -> true;
 
         broker.cluster.delete(TENANT, "a");
         broker.sim.pass(Duration.ofSeconds(5));
@@ -51,7 +51,7 @@ class DeletedResourcesTest {
     private void deleteWithServer(boolean hangs) {
         awaitListing();
         if (hangs) {
-            broker.latency = (what, spec) -> Duration.ofHours(1);
+            broker.latency = (_, _) -> Duration.ofHours(1);
         } else {
             broker.failCalls("list");
         }
@@ -62,7 +62,7 @@ class DeletedResourcesTest {
     @ValueSource(booleans = {false, true})
     void aResourceWithoutObjectsGoesTogetherWithItsServer(boolean hangs) {
         broker.reconciler = Broker::planQueues;
-        broker.declarations = controller -> controller.cleanup("example.com/backup", seen -> Plan.withoutStatus());
+        broker.declarations = controller -> controller.cleanup("example.com/backup", _ -> Plan.withoutStatus());
         broker.start();
         broker.declare("a", 1);
 
@@ -85,7 +85,7 @@ class DeletedResourcesTest {
     @Test
     void aResourceWithoutObjectsWaitsIfAKindOfItsSystemHoldsData() {
         broker.queueKind = QUEUE.holdsData().withoutIds();
-        broker.reconciler = seen -> Plan.of(new Status(0));
+        broker.reconciler = _ -> Plan.of(new Status(0));
         broker.start();
         broker.declare("a", 1);
 
@@ -166,9 +166,9 @@ class DeletedResourcesTest {
         broker.start();
         broker.declare("a", 1, "x");
         broker.declare("b", 1, "y");
-        broker.fault = (what, call) -> {
+        broker.fault = (what, _) -> {
             if (what.startsWith("update")) {
-                broker.fault = (next, any) -> {};
+                broker.fault = (_, _) -> {};
                 throw new RetryAfterException(Duration.ofMinutes(10), "429");
             }
         };
@@ -191,10 +191,10 @@ class DeletedResourcesTest {
     void keepingTheObjectsEndsTheDeletionWithoutAListing() {
         broker.start(system -> system.keptIf(tenant -> tenant.spec().size() == 0));
         broker.declare("a", 1, "x");
-        broker.hangs = any -> true;
+        broker.hangs = _ -> true;
         broker.delete("a");
 
-        broker.cluster.edit(TENANT, "a", spec -> new Spec("admin", List.of("x"), 0));
+        broker.cluster.edit(TENANT, "a", _ -> new Spec("admin", List.of("x"), 0));
         broker.sim.pass(Duration.ofSeconds(5));
 
         assertThat(broker.exists("a")).isFalse();

@@ -54,7 +54,7 @@ class ExternalObjectsTest {
         broker.declarations = controller -> controller.owns(V1ConfigMap.class);
         broker.reconciler = seen -> Broker.USER
                 .find(seen, "a")
-                .map(user -> Plan.<Status>withoutStatus().apply(new V1ConfigMap().metadata(seen.childMeta("user"))))
+                .map(_ -> Plan.<Status>withoutStatus().apply(new V1ConfigMap().metadata(seen.childMeta("user"))))
                 .orElse(Plan.withoutStatus())
                 .prune()
                 .apply(Broker.USER, "a", new Broker.User(true));
@@ -261,7 +261,7 @@ class ExternalObjectsTest {
                         .generate(GeneratedSecret.of(new V1Secret().metadata(seen.childMeta("login")))
                                 .password("password"))
                         .prune(QUEUE);
-        broker.start(system -> system.keptIf(tenant -> true));
+        broker.start(system -> system.keptIf(_ -> true));
         broker.declare("a", 1, "in");
         broker.delete("a");
 
@@ -274,7 +274,7 @@ class ExternalObjectsTest {
     void aRevertStopsTheDeletions() {
         broker.start(system -> system.callsPerSecond(1));
         broker.declare("a", 1, "x", "y", "z");
-        broker.cluster.edit(TENANT, "a", spec -> new Spec("admin", List.of(), 1));
+        broker.cluster.edit(TENANT, "a", _ -> new Spec("admin", List.of(), 1));
         broker.sim.eventually(
                 Duration.ofMinutes(1),
                 "a queue is gone",
@@ -292,7 +292,7 @@ class ExternalObjectsTest {
                         "example.com/backup",
                         seen -> Plan.<Status>withoutStatus()
                                 .waitUntil(seen.spec().size() == 0, "the backup ends"))
-                .reconcile("backup", seen -> Plan.withoutStatus()));
+                .reconcile("backup", _ -> Plan.withoutStatus()));
         broker.start();
         broker.declare("a", 1, "in");
 
@@ -320,7 +320,7 @@ class ExternalObjectsTest {
     void aRefusedUpdateKeepsItsBackoffAlthoughEachListingDiffers() {
         broker.start(system -> system.callsPerSecond(10));
         broker.declare("a", 1, "in");
-        broker.fault = (what, call) -> {
+        broker.fault = (what, _) -> {
             broker.queues.objects().put("in", new Queue(broker.calls.size()));
             if (what.startsWith("update")) {
                 throw new ActionRejectedException("Refused", "the queue cannot shrink");
@@ -346,7 +346,7 @@ class ExternalObjectsTest {
 
     @Test
     void aPlanThatReportsNothingElseEndsReconciled() {
-        broker.reconciler = seen -> Plan.<Status>withoutStatus().apply(QUEUE, "in", new Queue(1));
+        broker.reconciler = _ -> Plan.<Status>withoutStatus().apply(QUEUE, "in", new Queue(1));
         broker.start();
 
         broker.declare("a", 1);
@@ -454,7 +454,7 @@ class ExternalObjectsTest {
     void anEncodedCredentialIsRemovedFromAnError() {
         broker.start();
         broker.cluster.patch(Broker.SECRETS + "/admin", "{\"stringData\":{\"key\":\"open sesame!\"}}");
-        broker.fault = (what, call) -> {
+        broker.fault = (_, call) -> {
             throw new UncheckedIOException(new IOException(
                     "400 for /?key=" + URLEncoder.encode(call.credential("key"), StandardCharsets.UTF_8)));
         };
@@ -471,7 +471,7 @@ class ExternalObjectsTest {
                         .kind(Broker.USER, broker.users))
                 .manages(ExternalSystem.withUniqueKeys(TENANT, "example.com/second", Meta::name)
                         .kind(QUEUE, broker.queues))
-                .cleanup("example.com/backup", seen -> Plan.withoutStatus());
+                .cleanup("example.com/backup", _ -> Plan.withoutStatus());
 
         assertThat(ValueInternals.declarationsOf(controller.reconcile(Broker::planQueues))
                         .cleanups())

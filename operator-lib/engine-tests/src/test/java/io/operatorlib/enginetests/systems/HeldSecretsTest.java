@@ -87,8 +87,8 @@ class HeldSecretsTest {
     @Test
     void theOperatorKeepsItsRoleInADeletedNamespaceUntilTheSecretIsReleased() {
         var controller = Controller.of(Broker.TENANT)
-                .cleanup("example.com/a", seen -> Plan.withoutStatus())
-                .cleanupNeedsSecrets("example.com/a", tenant -> Set.of("admin"));
+                .cleanup("example.com/a", _ -> Plan.withoutStatus())
+                .cleanupNeedsSecrets("example.com/a", _ -> Set.of("admin"));
         var declared = ValueInternals.declarationsOf(controller.reconcile(Broker::planQueues));
         String team = "/api/v1/namespaces/team";
         String bindings = "/apis/rbac.authorization.k8s.io/v1/namespaces/team/rolebindings";

@@ -57,7 +57,7 @@ class IdentifiedChecksTest {
                                 .manages(ExternalSystem.withUniqueKeys(
                                                 APP, "example.com/broker", meta -> "east/" + meta.key())
                                         .kind(TOPIC, topics.client(ports))
-                                        .keptIf(app -> false))
+                                        .keptIf(_ -> false))
                                 .reconcile(IdentifiedChecksTest::reconcile)));
     }
 
@@ -65,8 +65,8 @@ class IdentifiedChecksTest {
     Stream<DynamicTest> aCorrectOperatorNeedsNoDeclaration() {
         return Checks.tests(ChaosScenario.ofFixture("topics", IdentifiedChecksTest::start, cluster -> cluster)
                 .given(APP, "a", new Spec(List.of("orders")))
-                .edit("another topic", APP, "a", spec -> new Spec(List.of("users")))
-                .edit("the first one returns", APP, "a", spec -> new Spec(List.of("orders")))
+                .edit("another topic", APP, "a", _ -> new Spec(List.of("users")))
+                .edit("the first one returns", APP, "a", _ -> new Spec(List.of("orders")))
                 .eventually("the App is ready", cluster -> cluster.isReady(APP, "a")));
     }
 }

@@ -29,7 +29,7 @@ class RefusedDeletionsTest {
     void optIn() {
         broker.queueKind = QUEUE.continuesAfterRefusedDeletion();
         broker.reconciler = seen -> Broker.planQueues(seen).prune(QUEUE);
-        broker.fault = (what, call) -> {
+        broker.fault = (what, _) -> {
             if (what.equals("delete primary") && broker.queues.objects().containsKey("copy")) {
                 throw new ActionRejectedException("InUse", "it has a copy");
             }
@@ -48,7 +48,7 @@ class RefusedDeletionsTest {
     }
 
     private void pruneUntilFirstCall() {
-        broker.cluster.edit(TENANT, "a", spec -> new Spec("admin", List.of(), 1));
+        broker.cluster.edit(TENANT, "a", _ -> new Spec("admin", List.of(), 1));
         for (int i = 0; i < 100 && !broker.writes().contains("delete primary"); i++) {
             broker.sim.pass(Duration.ofMillis(100));
         }
@@ -58,7 +58,7 @@ class RefusedDeletionsTest {
     @Test
     void eachRefusalIsAnEventWithItsMessage() {
         createBoth();
-        broker.fault = broker.fault.andThen((what, call) -> {
+        broker.fault = broker.fault.andThen((what, _) -> {
             if (what.equals("delete copy")) {
                 throw new ActionRejectedException("Protected", "its deletion protection is on");
             }
@@ -108,7 +108,7 @@ class RefusedDeletionsTest {
         broker.reconciler = Broker::planAll;
         broker.start();
         broker.declare("a", 1, "x", "y", "z");
-        broker.fault = (what, call) -> {
+        broker.fault = (what, _) -> {
             if (what.matches("delete [yz]")) {
                 throw new ActionRejectedException("InUse", "it has messages");
             }
@@ -169,8 +169,8 @@ class RefusedDeletionsTest {
     @Test
     void anExceededDeadlineStopsAllDeletions() {
         createBoth();
-        broker.fault = (what, call) -> {};
-        broker.latency = (what, spec) -> what.equals("delete primary") ? Duration.ofHours(1) : Duration.ZERO;
+        broker.fault = (_, _) -> {};
+        broker.latency = (what, _) -> what.equals("delete primary") ? Duration.ofHours(1) : Duration.ZERO;
 
         broker.declare("a", 1);
 
@@ -182,7 +182,7 @@ class RefusedDeletionsTest {
     void theClientsTimeoutStopsAllDeletionsAndASlowRefusalDoesNot(double partOfTimeout, boolean continues) {
         broker.extension = operator -> operator.leaderElection(LeaderElection.lease("tenants"));
         createBoth();
-        broker.fault = (what, call) -> {};
+        broker.fault = (_, _) -> {};
         broker.deletionsFailAt = partOfTimeout;
 
         broker.declare("a", 1);
@@ -205,11 +205,11 @@ class RefusedDeletionsTest {
     void aLostLeaseStopsAllDeletions() {
         broker.extension = operator -> operator.leaderElection(LeaderElection.lease("tenants"));
         createBoth();
-        broker.fault = (what, call) -> {};
-        broker.latency = (what, spec) -> what.equals("delete primary") ? Duration.ofSeconds(1) : Duration.ZERO;
+        broker.fault = (_, _) -> {};
+        broker.latency = (what, _) -> what.equals("delete primary") ? Duration.ofSeconds(1) : Duration.ZERO;
         pruneUntilFirstCall();
 
-        broker.hangs = spec -> true; // the call fails when the Lease has expired
+        broker.hangs = _ -> true; // the call fails when the Lease has expired
         broker.sim.begin(new ApiFault.Partition());
         broker.settle();
 

@@ -63,7 +63,7 @@ class ReplacedObjectsTest {
 
         @Override
         public void update(ExternalCall call, String name, Topic wanted) {
-            topics.computeIfPresent(name, (any, found) -> new Topic(wanted.partitions(), found.id()));
+            topics.computeIfPresent(name, (_, found) -> new Topic(wanted.partitions(), found.id()));
         }
 
         @Override
@@ -92,7 +92,7 @@ class ReplacedObjectsTest {
                 .controller(Controller.of(APP)
                         .manages(ExternalSystem.withUniqueKeys(APP, "example.com/broker", Meta::name)
                                 .kind(kind, new Topics())
-                                .keptIf(app -> false))
+                                .keptIf(_ -> false))
                         .reconcile(ReplacedObjectsTest::reconcile))
                 .start(ports.environment()));
         settle();
@@ -204,10 +204,10 @@ class ReplacedObjectsTest {
     void anObjectThatIsPrunedAndAddedAgainAsksNothing() {
         start();
 
-        cluster.edit(APP, "a", spec -> new Spec(List.of()));
+        cluster.edit(APP, "a", _ -> new Spec(List.of()));
         settle();
         assertThat(readRecords()).isEmpty();
-        cluster.edit(APP, "a", spec -> new Spec(List.of("orders")));
+        cluster.edit(APP, "a", _ -> new Spec(List.of("orders")));
         settle();
 
         assertThat(cluster.isReady(APP, "a")).isTrue();

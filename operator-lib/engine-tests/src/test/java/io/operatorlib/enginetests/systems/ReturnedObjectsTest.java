@@ -141,7 +141,7 @@ class ReturnedObjectsTest {
         var format = DataRecords.of("example.com/broker", "queue", "east/default/a");
         Map<String, String> records = IntStream.range(0, 3000)
                 .mapToObj(number -> format.keyOf("q" + number))
-                .collect(Collectors.toMap(key -> key, key -> DataRecords.LISTED));
+                .collect(Collectors.toMap(key -> key, _ -> DataRecords.LISTED));
 
         String missed = format.addMissed(records, List.of());
 

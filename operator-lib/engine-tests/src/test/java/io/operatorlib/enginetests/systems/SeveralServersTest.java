@@ -105,7 +105,7 @@ class SeveralServersTest {
         assertThat(western)
                 .allMatch(name -> broker.status(name)
                         .matches(".*(took longer|no answer within|answered the writes for other).*"));
-        broker.latency = (what, spec) -> Duration.ZERO;
+        broker.latency = (_, _) -> Duration.ZERO;
         broker.sim.pass(Duration.ofMinutes(6));
         assertThat(western).allMatch(name -> broker.cluster.isReady(TENANT, name));
     }
@@ -121,7 +121,7 @@ class SeveralServersTest {
         assertThat(timeHealthyEdit(2)).isLessThan(Duration.ofSeconds(1));
         assertThat(western).noneMatch(name -> broker.cluster.isReady(TENANT, name));
 
-        broker.latency = (what, spec) -> Duration.ZERO;
+        broker.latency = (_, _) -> Duration.ZERO;
         broker.sim.pass(Duration.ofMinutes(70));
         assertThat(western).allMatch(name -> broker.cluster.isReady(TENANT, name));
     }
@@ -131,7 +131,7 @@ class SeveralServersTest {
         record Host() {}
         var kind = ExternalKind.of("host", Host.class).holdsNoData();
         var dns = ExternalSystem.withUniqueKeys(TENANT, "example.com/dns", meta -> "east/" + meta.key())
-                .server(any -> "dns")
+                .server(_ -> "dns")
                 .kind(kind, new InMemoryObjects<Host>());
         broker.declarations = controller -> controller.manages(dns);
         broker.reconciler = seen -> Plan.<Status>withoutStatus()
@@ -156,7 +156,7 @@ class SeveralServersTest {
     @Test
     void theResourcesOfOneServerTakeTheirTurnsWithoutAGap() {
         start(12, SeveralServersTest::declareServers);
-        broker.latency = (what, spec) -> Duration.ofMillis(500);
+        broker.latency = (_, _) -> Duration.ofMillis(500);
 
         editWestern();
         broker.cluster.delete(TENANT, "t11");
@@ -169,7 +169,7 @@ class SeveralServersTest {
     @Test
     void aPauseHoldsOnlyForItsServerAndAResourceCanLeaveIt() {
         start(2, SeveralServersTest::declareServers);
-        broker.fault = (what, call) -> {
+        broker.fault = (_, call) -> {
             if (call.spec(Spec.class).secret().equals("west")) {
                 throw new RetryAfterException(Duration.ofMinutes(30), "429");
             }
@@ -205,7 +205,7 @@ class SeveralServersTest {
 
     @Test
     void aKeyThatIsNullIsReported() {
-        broker.start(system -> system.server(tenant -> null));
+        broker.start(system -> system.server(_ -> null));
 
         broker.declare("a", 1, "in");
 

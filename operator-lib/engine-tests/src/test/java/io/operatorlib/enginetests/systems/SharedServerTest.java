@@ -33,7 +33,7 @@ class SharedServerTest {
 
     private Operator build(ExternalSystem<Spec, Status> system) {
         var complete =
-                system.kind(Broker.QUEUE.holdsData().withoutIds(), queues).keptIf(tenant -> false);
+                system.kind(Broker.QUEUE.holdsData().withoutIds(), queues).keptIf(_ -> false);
         return Operator.named("tenants")
                 .crd(Crd.hub(TENANT))
                 .controller(Controller.of(TENANT).manages(complete).reconcile(Broker::planQueues));
@@ -55,7 +55,7 @@ class SharedServerTest {
 
     @Test
     void aDeletionInStagingSparesTheObjectsOfProduction() {
-        run(BY_CLUSTER, "production", "orders", cluster -> {});
+        run(BY_CLUSTER, "production", "orders", _ -> {});
 
         run(BY_CLUSTER, "staging", "drafts", cluster -> cluster.delete(TENANT, "a"));
 
@@ -64,7 +64,7 @@ class SharedServerTest {
 
     @Test
     void aRebuiltClusterWithTheSameNameFindsItsObjects() {
-        run(BY_CLUSTER, "production", "orders", cluster -> {});
+        run(BY_CLUSTER, "production", "orders", _ -> {});
 
         run(BY_CLUSTER, "production", "orders", cluster -> cluster.delete(TENANT, "a"));
 
@@ -73,7 +73,7 @@ class SharedServerTest {
 
     @Test
     void uniqueKeysNeedNoNameAndStayAsTheyAre() {
-        run(BY_CLUSTER, "east", "orders", cluster -> {});
+        run(BY_CLUSTER, "east", "orders", _ -> {});
         var unique = ExternalSystem.withUniqueKeys(TENANT, "example.com/broker", meta -> "east/" + meta.key());
 
         run(unique, "", "orders", cluster -> cluster.delete(TENANT, "a"));
@@ -83,7 +83,7 @@ class SharedServerTest {
 
     @Test
     void aKeyThatIgnoresTheClusterIsRefusedWithBothChoices() {
-        var careless = ExternalSystem.of(TENANT, "example.com/broker", (cluster, meta) -> meta.key() + "_");
+        var careless = ExternalSystem.of(TENANT, "example.com/broker", (_, meta) -> meta.key() + "_");
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> build(careless))

@@ -29,13 +29,13 @@ class StatementsOnDataTest {
 
     private static Operator build(ExternalSystem<Spec, Status> system) {
         return Operator.named("tenants")
-                .controller(Controller.of(TENANT).manages(system).reconcile(seen -> Plan.withoutStatus()));
+                .controller(Controller.of(TENANT).manages(system).reconcile(_ -> Plan.withoutStatus()));
     }
 
     @Test
     void aKindWithoutAStatementIsRefusedWithBothChoices() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> build(createSystem(QUEUE).keptIf(tenant -> true)))
+                .isThrownBy(() -> build(createSystem(QUEUE).keptIf(_ -> true)))
                 .withMessageContainingAll(
                         "the kind queue of example.com/broker",
                         "ExternalKind.of(\"queue\", Queue.class).holdsData()",
@@ -53,7 +53,7 @@ class StatementsOnDataTest {
     @Test
     void aKindWithDataAndWithoutAStatementOnIdsIsRefusedWithBothChoices() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> build(createSystem(QUEUE.holdsData()).keptIf(tenant -> true)))
+                .isThrownBy(() -> build(createSystem(QUEUE.holdsData()).keptIf(_ -> true)))
                 .withMessageContainingAll(
                         "the kind queue of example.com/broker",
                         ".holdsData().identifiedBy(Queue::id)",
@@ -64,9 +64,9 @@ class StatementsOnDataTest {
     void eitherChoiceIsAccepted() {
         assertThatNoException().isThrownBy(() -> {
             build(createSystem(QUEUE.holdsNoData()));
-            build(createSystem(QUEUE.holdsData().identifiedBy(Queue::size)).keptIf(tenant -> true));
-            build(createSystem(QUEUE.holdsData().withoutIds()).keptIf(tenant -> true));
-            build(createSystem(QUEUE.holdsData().withoutIds()).keptIf(tenant -> false));
+            build(createSystem(QUEUE.holdsData().identifiedBy(Queue::size)).keptIf(_ -> true));
+            build(createSystem(QUEUE.holdsData().withoutIds()).keptIf(_ -> true));
+            build(createSystem(QUEUE.holdsData().withoutIds()).keptIf(_ -> false));
         });
     }
 

@@ -51,7 +51,7 @@ class TakeoverTest {
 
         @Override
         public void update(ExternalCall call, String name, Topic wanted) {
-            all.computeIfPresent(name, (any, found) -> new Topic(wanted.partitions(), found.id()));
+            all.computeIfPresent(name, (_, found) -> new Topic(wanted.partitions(), found.id()));
         }
 
         @Override
@@ -64,7 +64,7 @@ class TakeoverTest {
         var simulated = SimulatedKind.of(sim, TOPIC, new Topics(topics));
         return SimCluster.running(sim, ports -> {
             var broker = ExternalSystem.withUniqueKeys(RESOURCE, "example.com/broker", Meta::name)
-                    .keptIf(topic -> false)
+                    .keptIf(_ -> false)
                     .kind(TOPIC, simulated.client(ports));
             return Operator.named("topics")
                     .crd(Crd.hub(RESOURCE))

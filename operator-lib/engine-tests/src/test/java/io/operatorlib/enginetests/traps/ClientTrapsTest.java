@@ -61,7 +61,7 @@ class ClientTrapsTest {
 
     @Test
     void t43_preconditionsAndPropagationReachTheServerForAClusterScopedKindToo() {
-        server.fault = (request, exchange) -> {
+        server.fault = (_, exchange) -> {
             TrapServer.reply(exchange, 200, "{\"metadata\":{\"name\":\"r\"}}");
             return true;
         };
@@ -100,7 +100,7 @@ class ClientTrapsTest {
     @Test
     void t46_aListCanBePagedAndAWatchHasBookmarks() throws InterruptedException {
         server.put("a", "1");
-        String version = client.list(ListQuery.all(TrapServer.MAPS).in("default"), map -> {});
+        String version = client.list(ListQuery.all(TrapServer.MAPS).in("default"), _ -> {});
         assertThat(last().query()).containsKey("limit");
         client.watch(ListQuery.all(TrapServer.MAPS).in("default"), version, Duration.ofMinutes(1))
                 .close();

@@ -55,7 +55,7 @@ class ControllerTrapsIT {
         for (int i = 0; i < 2; i++) {
             var ports = OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler);
             var running = Operator.named("twice")
-                    .controller(Controller.of(MAPS).reconcile(seen -> Plan.withoutStatus()))
+                    .controller(Controller.of(MAPS).reconcile(_ -> Plan.withoutStatus()))
                     .start(ports);
             assertThat(TrapServer.comes(running::ready)).isTrue();
             assertThat(ports.meterRegistry().get("workqueue.adds").counters()).hasSize(1);
@@ -69,7 +69,7 @@ class ControllerTrapsIT {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var calls = new AtomicInteger();
             cluster.operator(ports -> Operator.named("ours")
-                    .controller(of(seen -> calls.incrementAndGet() < 5 ? nothing() : Plan.withoutStatus()))
+                    .controller(of(_ -> calls.incrementAndGet() < 5 ? nothing() : Plan.withoutStatus()))
                     .start(ports.environment()));
             map(cluster, "a");
             sim.eventually(Duration.ofMinutes(1), "it is asked again", () -> calls.get() >= 5);
@@ -87,7 +87,7 @@ class ControllerTrapsIT {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var times = new ArrayList<Duration>();
             cluster.operator(ports -> Operator.named("ours")
-                    .controller(of(seen -> {
+                    .controller(of(_ -> {
                         times.add(sim.elapsed());
                         if (times.size() <= 5 || times.size() == 7) {
                             throw new IllegalStateException("not yet");
@@ -107,7 +107,7 @@ class ControllerTrapsIT {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         var scheduler = new RealScheduler();
         var running = Operator.named("ours")
-                .controller(Controller.of(MAPS).reconcile(seen -> Plan.withoutStatus()))
+                .controller(Controller.of(MAPS).reconcile(_ -> Plan.withoutStatus()))
                 .start(OperatorEnvironment.of(ApiServer.create(scheduler).as(Caller.ADMIN), scheduler));
         assertThat(TrapServer.comes(running::ready)).isTrue();
         assertThat(Thread.getAllStackTraces().keySet())
@@ -127,7 +127,7 @@ class ControllerTrapsIT {
             var outage = new ApiFault.Partition();
             sim.begin(outage);
             cluster.operator(ports -> running.set(Operator.named("ours")
-                    .controller(of(seen -> {
+                    .controller(of(_ -> {
                         calls.incrementAndGet();
                         return Plan.withoutStatus();
                     }))
@@ -147,12 +147,12 @@ class ControllerTrapsIT {
             var cluster = SimCluster.in(sim, SimCluster.OPERATOR);
             var calls = new AtomicInteger();
             cluster.operator(ports -> Operator.named("ours")
-                    .controller(of(seen -> {
+                    .controller(of(_ -> {
                         calls.incrementAndGet();
                         return Plan.withoutStatus();
                     }))
                     .controller(Controller.of(Kind.of("not.served.io", "v1", "Nothing", Object.class, Void.class))
-                            .reconcile(seen -> Plan.withoutStatus()))
+                            .reconcile(_ -> Plan.withoutStatus()))
                     .start(ports.environment()));
             map(cluster, "a");
             sim.pass(Duration.ofMinutes(5));
@@ -166,7 +166,7 @@ class ControllerTrapsIT {
         var server = ApiServer.create(scheduler);
         var atWork = new AtomicInteger();
         var calls = new AtomicInteger();
-        var operator = Operator.named("ours").controller(Controller.of(MAPS).reconcile(seen -> {
+        var operator = Operator.named("ours").controller(Controller.of(MAPS).reconcile(_ -> {
             atWork.incrementAndGet();
             calls.incrementAndGet();
             TrapServer.pass(A_WHILE);

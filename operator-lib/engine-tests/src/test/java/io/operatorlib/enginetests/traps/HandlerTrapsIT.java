@@ -71,7 +71,7 @@ class HandlerTrapsIT {
     void t23_nobodyIsToldAgainOfWhatHasNotChanged() {
         server.put("a", "1");
         var told = new AtomicInteger();
-        informers.started(server.informer(change -> told.incrementAndGet()));
+        informers.started(server.informer(_ -> told.incrementAndGet()));
         TrapServer.pass(Duration.ofSeconds(4));
 
         assertThat(told).hasValue(1);
@@ -96,12 +96,12 @@ class HandlerTrapsIT {
         Runnable tell = () -> {
             try {
                 blocked.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             told.incrementAndGet();
         };
-        var informer = server.informer(change -> tell.run());
+        var informer = server.informer(_ -> tell.run());
         informers.all.add(informer);
         informer.start();
         TrapServer.comes(() -> informer.store().size() == 1);

@@ -27,7 +27,7 @@ class InformerTrapsIT {
 
     /** Nothing gets through, and what happens meanwhile is forgotten. */
     private void during(Runnable changes) {
-        server.fault = (request, exchange) -> {
+        server.fault = (_, exchange) -> {
             TrapServer.reply(exchange, 500, TrapServer.status(500, "InternalError"));
             return true;
         };

@@ -69,8 +69,8 @@ class JsonTrapsTest {
                             + "\"spec\":{\"text\":\"a\",\"more\":{\"future\":1}}}");
             cluster.operator(ports -> Operator.named("noter")
                     .controller(Controller.of(OLDER_NOTE)
-                            .reconcile(seen -> Plan.of(new Status(1)))
-                            .cleanup("demo.operatorlib.io/note", seen -> Plan.withoutStatus()))
+                            .reconcile(_ -> Plan.of(new Status(1)))
+                            .cleanup("demo.operatorlib.io/note", _ -> Plan.withoutStatus()))
                     .start(ports.environment()));
             sim.eventually(
                     Duration.ofSeconds(30),

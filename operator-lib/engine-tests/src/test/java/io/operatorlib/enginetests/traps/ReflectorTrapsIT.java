@@ -64,7 +64,7 @@ class ReflectorTrapsIT {
     @Test
     void t17_listsThatFailAreTriedAgainMoreAndMoreSeldom() {
         var counts = counted(
-                (request, exchange) -> {
+                (_, exchange) -> {
                     TrapServer.reply(exchange, 500, TrapServer.status(500, "InternalError"));
                     return true;
                 },
@@ -140,16 +140,16 @@ class ReflectorTrapsIT {
         server.put("a", "1");
         synced();
         for (TrapServer.Fault shape : List.<TrapServer.Fault>of(
-                (request, exchange) -> {
+                (_, exchange) -> {
                     TrapServer.reply(exchange, 410, TrapServer.status(410, "Expired"));
                     return true;
                 },
-                (request, exchange) -> {
+                (_, exchange) -> {
                     TrapServer.reply(
                             exchange, 200, "{\"type\":\"ERROR\",\"object\":" + TrapServer.status(410, "Gone") + "}\n");
                     return true;
                 },
-                (request, exchange) -> {
+                (_, exchange) -> {
                     exchange.sendResponseHeaders(200, 0);
                     return true;
                 })) {

@@ -29,7 +29,7 @@ final class Rival {
         elector = Elector.start(
                 LeaderElection.lease("work").namespace("default").identity(name).leaseDuration(lease),
                 OperatorEnvironment.of(new Stumbling(delegate, this), new RealScheduler()),
-                leadership -> {
+                _ -> {
                     begin();
                     try {
                         new RealScheduler().sleep(Duration.ofDays(1));

@@ -67,7 +67,7 @@ class StartTrapsIT {
                 } else {
                     pods(query, exchange.getResponseBody());
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -47,7 +47,7 @@ final class TrapServer implements AutoCloseable {
         boolean answers(ApiRequest request, HttpExchange exchange) throws IOException, InterruptedException;
     }
 
-    static final Fault NONE = (request, exchange) -> false;
+    static final Fault NONE = (_, _) -> false;
 
     static boolean watching(ApiRequest request) {
         return "true".equals(request.query().get("watch")) && !request.query().containsKey("sendInitialEvents");
@@ -82,9 +82,9 @@ final class TrapServer implements AutoCloseable {
         http.createContext("/", exchange -> {
             try (exchange) {
                 serve(exchange);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // the client went away
             }
         });
@@ -213,7 +213,7 @@ final class TrapServer implements AutoCloseable {
 
     @Override
     public void close() {
-        fault = (request, exchange) -> false;
+        fault = (_, _) -> false;
         http.stop(0);
         threads.shutdownNow();
     }

@@ -138,7 +138,7 @@ class ConversionContractTest {
 
     @Test
     void oneFailureListsAllInexpressibleFields() {
-        assertThat(complaints(Stall.class, stall -> new Stall(1, 1, Map.of())).get(0))
+        assertThat(complaints(Stall.class, _ -> new Stall(1, 1, Map.of())).get(0))
                 .contains("""
                 all such fields:
                   spec.depth of v2 in v1
@@ -182,7 +182,7 @@ class ConversionContractTest {
 
     @Test
     void theSmallestObjectKeepsItsRequiredFields() {
-        var complaints = complaints(Sign.class, sign -> {
+        var complaints = complaints(Sign.class, _ -> {
             throw new IllegalStateException("too wide");
         });
         assertThat(complaints).isNotEmpty().allSatisfy(complaint -> {
@@ -280,7 +280,7 @@ class ConversionContractTest {
     void theSameSeedShowsTheSameObject() {
         String first = caught(ConversionContractTest::plain, false);
         assertThat(caught(ConversionContractTest::plain, false)).isEqualTo(first);
-        assertThatCode(() -> TRIAL.hold(Websites.V2, Websites.V2, (object, seed) -> Optional.empty()))
+        assertThatCode(() -> TRIAL.hold(Websites.V2, Websites.V2, (_, _) -> Optional.empty()))
                 .doesNotThrowAnyException();
     }
 }

@@ -93,7 +93,7 @@ public record Fabric8Serializer(KubernetesSerialization serialization) implement
         private static Optional<Object> call(Object target, String getter) {
             try {
                 return Optional.ofNullable(target.getClass().getMethod(getter).invoke(target));
-            } catch (ReflectiveOperationException e) {
+            } catch (ReflectiveOperationException _) {
                 return Optional.empty(); // not of Jackson, or of its other version
             }
         }

@@ -62,7 +62,7 @@ public record MissingAnswers(List<Class<?>> states, List<Class<?>> listings) {
         }
         var lists = keepOnly(type -> read.contains(type) && listings.contains(type));
         var polls = keepOnly(type -> read.contains(type) && !listings.contains(type));
-        Optional<Failure> failed = polls.findFailedOrNotDue(seen).filter(any -> !expectsFailures);
+        Optional<Failure> failed = polls.findFailedOrNotDue(seen).filter(_ -> !expectsFailures);
         Optional<Failure> pending = polls.findPending(seen);
         boolean onlyListings = failed.isEmpty() && pending.isEmpty();
         return lists.findFailedOrNotDue(seen)

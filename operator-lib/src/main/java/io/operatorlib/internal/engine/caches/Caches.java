@@ -140,7 +140,7 @@ public final class Caches {
     }
 
     private Followers followers(WatchSelector selector, Projection projection) {
-        return followers.computeIfAbsent(selector, any -> new Followers(projection));
+        return followers.computeIfAbsent(selector, _ -> new Followers(projection));
     }
 
     /** Starts all watches. Called once, after all handlers have been registered. */

@@ -108,7 +108,7 @@ public final class Contents implements ChangeHandler {
             request = informer.relist();
             relist.set(request);
         }
-        boolean unused = informer.awaitRelisted(request, atMost);
+        boolean _ = informer.awaitRelisted(request, atMost);
     }
 
     /** Drops the content of an object. */

@@ -12,7 +12,7 @@ import java.util.OptionalInt;
  */
 public interface Interest {
     /** For a reader that cannot request what is missing. */
-    Interest ALL = object -> true;
+    Interest ALL = _ -> true;
 
     /** Tells whether the reader needs the content of an object that has arrived. */
     boolean wants(JsonObject object);

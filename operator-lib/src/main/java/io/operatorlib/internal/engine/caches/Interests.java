@@ -82,7 +82,7 @@ final class Interests implements Retention {
     private long count(ListQuery query) {
         try {
             return Json.number(0, client.head(query.onlyMetadata()), "metadata", "remainingItemCount");
-        } catch (ApiException | KubeApi.NoReplyException | CodecException e) {
+        } catch (ApiException | KubeApi.NoReplyException | CodecException _) {
             return 0; // the list fails in the same way, and reports that
         }
     }

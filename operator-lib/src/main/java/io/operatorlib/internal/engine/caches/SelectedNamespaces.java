@@ -29,7 +29,7 @@ public final class SelectedNamespaces {
     private final Predicate<ResourceKey> added;
 
     public SelectedNamespaces(Caches caches, Map<String, String> labels) {
-        this(caches, labels.isEmpty() ? null : selector(labels), key -> false, key -> false);
+        this(caches, labels.isEmpty() ? null : selector(labels), _ -> false, _ -> false);
     }
 
     private SelectedNamespaces(

@@ -106,7 +106,7 @@ public final class SeenSecrets {
     }
 
     private synchronized Version add(ResourceKey key, long fingerprint, Supplier<SecretValues> parser) {
-        List<Version> versions = secrets.computeIfAbsent(key, any -> new ArrayList<>(1));
+        List<Version> versions = secrets.computeIfAbsent(key, _ -> new ArrayList<>(1));
         Version seen = null;
         for (int i = 0; seen == null && i < versions.size(); i++) {
             if (versions.get(i).fingerprint() == fingerprint) {

@@ -142,7 +142,7 @@ public final class CrdFollower {
                     return;
                 }
                 scheduler.sleep(e.retryAfter().orElse(PAUSE));
-            } catch (KubeApi.NoReplyException e) {
+            } catch (KubeApi.NoReplyException _) {
                 scheduler.sleep(PAUSE);
             }
         }

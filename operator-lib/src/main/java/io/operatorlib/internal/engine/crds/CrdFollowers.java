@@ -50,7 +50,7 @@ public final class CrdFollowers {
             tasks.add(scheduler.fork("crd-" + crd.kind().plural(), () -> {
                 try {
                     follower.follow(source.get(), source);
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
             }));

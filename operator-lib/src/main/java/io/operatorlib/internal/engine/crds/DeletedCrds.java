@@ -48,7 +48,7 @@ public final class DeletedCrds {
         problem.accept(describe(crd));
         LOG.warn("a CRD was deleted and will be created again crd={} in={}", crd, DELAY);
         long now = scheduler.nanoTime();
-        long end = absentSince.computeIfAbsent(crd.name(), any -> now) + DELAY.toNanos();
+        long end = absentSince.computeIfAbsent(crd.name(), _ -> now) + DELAY.toNanos();
         while (scheduler.nanoTime() - end < 0 && absentSince.containsKey(crd.name())) {
             scheduler.sleep(INTERVAL);
             for (String name : registered) {
@@ -69,7 +69,7 @@ public final class DeletedCrds {
     private static boolean isAbsent(KubeClient client, String name) {
         try {
             return client.find(CrdManifest.KIND, new ResourceKey("", name)).isEmpty();
-        } catch (ApiException | KubeApi.NoReplyException e) {
+        } catch (ApiException | KubeApi.NoReplyException _) {
             return false; // the registration retries, and reports the problem
         }
     }

@@ -145,7 +145,7 @@ public final class ResourceHolds {
             }
             known.passed().add(resource.key());
         }
-        return loss.filter(any -> !known.check().isDeleted(resource.kind(), resource.key()));
+        return loss.filter(_ -> !known.check().isDeleted(resource.kind(), resource.key()));
     }
 
     /** Returns why a reconciler must not see a resource. */

@@ -196,7 +196,7 @@ public final class RewriteCheck {
     }
 
     private Optional<String> findUnconverted(ResourceKey key, String fieldManager, boolean trusted) {
-        return findInServed(key, trusted ? refusal -> {} : RewriteCheck::fail, (version, object) -> {
+        return findInServed(key, trusted ? _ -> {} : RewriteCheck::fail, (version, object) -> {
             try {
                 List<String> changed = findChanged(version, object, "", fieldManager);
                 return changed.isEmpty()

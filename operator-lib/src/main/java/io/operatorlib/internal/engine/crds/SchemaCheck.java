@@ -117,7 +117,7 @@ public final class SchemaCheck {
                     }
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -125,7 +125,7 @@ public final class SchemaCheck {
     private boolean hasStatusFields(Kind<?, ?> kind) {
         try {
             return findMissingStatusFields(kind, readSchema(kind, true)).isEmpty();
-        } catch (ApiException | KubeApi.NoReplyException e) {
+        } catch (ApiException | KubeApi.NoReplyException _) {
             return false; // the next round asks again
         }
     }
@@ -247,7 +247,7 @@ public final class SchemaCheck {
                 "",
                 RequiredPermission.Need.AT_TIMES);
         return Optional.of(KindRef.of(kind))
-                .filter(any -> own || AccessCheck.isGranted(client, permission, ""))
+                .filter(_ -> own || AccessCheck.isGranted(client, permission, ""))
                 .flatMap(readable -> crds.reread(readable).find())
                 .map(crd -> InstalledSchema.inCrd(kind, crd.json()))
                 .or(() -> read("/openapi/v3/apis/" + kind.apiVersion()).flatMap(document -> findSchema(kind, document)))

@@ -109,7 +109,7 @@ final class SpecGuard {
         } else {
             if (!schema.findLost("spec", Json.parse(before.spec()), spec, SpecSchema.NONE)
                     .isEmpty()) {
-                var unused = crds.reread(kind); // the event about the resource may have overtaken the one about its CRD
+                var _ = crds.reread(kind); // the event about the resource may have overtaken the one about its CRD
             }
             recordLoss(before, resource);
             failure = Optional.ofNullable(withLostFields.get(key)).map(SpecGuard::reportLoss);
@@ -215,7 +215,7 @@ final class SpecGuard {
                 conversion == null ? Json.text(own, "spec", "group") + "/conversion-data" : conversion.annotation();
         String preserved = Json.text(resource, "metadata", "annotations", annotation);
         if (!preserved.isEmpty() && crds.current(kind).find().isEmpty()) {
-            var unused = crds.reread(kind);
+            var _ = crds.reread(kind);
         }
         return findNewer()
                 .map(CrdManifest::storage)

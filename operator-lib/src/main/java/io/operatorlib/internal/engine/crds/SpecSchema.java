@@ -124,7 +124,7 @@ record SpecSchema(JsonObject json) {
             }
         }
         for (int i = 0; i < before.size() && keys.isEmpty() && !free.isEmpty(); i++) {
-            pairs.computeIfAbsent(i, any -> free.size() > 1 ? free.remove(0) : free.get(0));
+            pairs.computeIfAbsent(i, _ -> free.size() > 1 ? free.remove(0) : free.get(0));
         }
         return pairs;
     }

@@ -28,7 +28,7 @@ record StoredVersion(Kind<?, ?> kind, JsonObject declared, JsonObject visible) {
                     spoke,
                     Json.object(Json.parse(conversion.convert(resource.toString(), spoke.version())), "spec"),
                     Json.object(Json.parse(conversion.convert(plain.toString(), spoke.version())), "spec")));
-        } catch (ConversionException e) {
+        } catch (ConversionException _) {
             return Optional.empty();
         }
     }
@@ -54,7 +54,7 @@ record StoredVersion(Kind<?, ?> kind, JsonObject declared, JsonObject visible) {
     private JsonElement normalize() {
         try {
             return Codec.SHARED.encodeWithNulls(Codec.SHARED.decode(kind.spec(), declared, "spec"), kind.spec());
-        } catch (CodecException untyped) {
+        } catch (CodecException _) {
             return declared;
         }
     }

@@ -150,7 +150,7 @@ public final class HeldSecrets<S, T> {
                 dropped.removeAll(after == null ? Set.of() : need.findHeld(codec.resource(kind, after.json())));
                 dropped.forEach(name -> schedule(new ResourceKey(namespace, name), Duration.ZERO));
             }
-        } catch (RuntimeException undecodable) {
+        } catch (RuntimeException _) {
             schedule(new ResourceKey(namespace, ""), Duration.ZERO);
         }
     }
@@ -197,7 +197,7 @@ public final class HeldSecrets<S, T> {
                     gate.await(ticket, Duration.ofNanos(idle));
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -225,7 +225,7 @@ public final class HeldSecrets<S, T> {
     private void release(ResourceKey key) {
         Set<String> unneeded = ownFinalizers();
         caches.of(primary).in(key.namespace()).stream()
-                .takeWhile(any -> !unneeded.isEmpty())
+                .takeWhile(_ -> !unneeded.isEmpty())
                 .forEach(reader -> removeNeeded(unneeded, reader.json(), key));
         if (unneeded.isEmpty()
                 || caches.of(WatchSelector.of(NeededSecret.SELECTION)).get(key).isEmpty()) {
@@ -259,7 +259,7 @@ public final class HeldSecrets<S, T> {
     private void removeNeeded(Set<String> finalizers, JsonObject reader, ResourceKey secret) {
         try {
             findFinalizers(codec.resource(kind, reader), secret.name()).forEach(finalizers::remove);
-        } catch (RuntimeException undecodable) {
+        } catch (RuntimeException _) {
             finalizers.clear();
         }
     }

@@ -66,7 +66,7 @@ public final class DryRun {
     }
 
     private <S, T> Declarations<S, T> recording(Declarations<S, T> controller) {
-        return controller.redirectActions((action, seen, context) ->
+        return controller.redirectActions((action, seen, _) ->
                 newActions.add(seen.kind().kind() + " " + seen.resource().key() + ": " + action));
     }
 
@@ -89,7 +89,7 @@ public final class DryRun {
     public String run(Duration atMost) throws InterruptedException {
         boolean complete =
                 engine.once(held::add, secrets -> collect(secrets::conceal)).join(atMost);
-        boolean unused = engine.stop(STOP);
+        boolean _ = engine.stop(STOP);
         return text(complete);
     }
 
@@ -108,7 +108,7 @@ public final class DryRun {
         do {
             complete = task.join(WITHOUT_PROGRESS);
         } while (!complete && progressed.getAndSet(false));
-        boolean unused = engine.stop(STOP);
+        boolean _ = engine.stop(STOP);
         output.accept(text(complete));
         if (!complete) {
             throw new IllegalStateException(

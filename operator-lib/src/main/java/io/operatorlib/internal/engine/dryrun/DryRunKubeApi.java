@@ -88,7 +88,7 @@ final class DryRunKubeApi implements KubeApi {
                 .filter(line -> line.startsWith("+ .metadata.name:"))
                 .map(line -> " " + line.substring("+ .metadata.name: ".length()).replace("\"", ""))
                 .findFirst()
-                .filter(any -> request.method() == Method.POST)
+                .filter(_ -> request.method() == Method.POST)
                 .orElse("");
         synchronized (this) {
             would.put(request.method() + " " + request.path() + name, lines);

@@ -21,7 +21,7 @@ public final class Training {
         }
         LOG.warn("external actions are skipped in this training run");
         return controllers.stream()
-                .<Declarations<?, ?>>map(each -> each.redirectActions((action, seen, context) -> {}))
+                .<Declarations<?, ?>>map(each -> each.redirectActions((_, _, _) -> {}))
                 .toList();
     }
 }

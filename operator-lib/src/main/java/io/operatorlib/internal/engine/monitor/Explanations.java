@@ -101,7 +101,7 @@ public final class Explanations {
         }
         line(text, "planned", list(last.planned()));
         line(text, "written", list(last.effects()));
-        written.filter(before -> last.effects().isEmpty())
+        written.filter(_ -> last.effects().isEmpty())
                 .ifPresent(before -> line(text, "written before", before.ended() + ": " + list(before.effects())));
         line(text, "outcome", outcome(last.end(), now.outcome()));
         line(text, "now", place(now.place(), now.ownWritesSeen()));

@@ -53,7 +53,7 @@ public final class MeteredKubeApi implements KubeApi {
     }
 
     private void count(ApiRequest request, String code) {
-        counters.computeIfAbsent(request.method() + code, any -> counter(request, code))
+        counters.computeIfAbsent(request.method() + code, _ -> counter(request, code))
                 .increment();
     }
 

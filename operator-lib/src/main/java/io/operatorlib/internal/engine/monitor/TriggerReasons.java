@@ -15,7 +15,7 @@ public final class TriggerReasons {
     private final Map<ResourceKey, Set<String>> since = new HashMap<>();
 
     public synchronized void note(ResourceKey key, String reason) {
-        var reasons = since.computeIfAbsent(key, any -> new LinkedHashSet<>());
+        var reasons = since.computeIfAbsent(key, _ -> new LinkedHashSet<>());
         if (reasons.size() < MOST) {
             reasons.add(reason);
         }

@@ -62,7 +62,7 @@ public final class StepTargets implements StepName.Kinds {
                     .map(KubernetesObject::getMetadata)
                     .filter(meta -> meta.getOwnerReferences() == null
                             || meta.getOwnerReferences().isEmpty())
-                    .ifPresent(any -> ownerless.add(step));
+                    .ifPresent(_ -> ownerless.add(step));
         }
         return ownerless.isEmpty() ? Set.of() : namedBy(ownerless, resource).collect(Collectors.toSet());
     }

@@ -84,8 +84,7 @@ public final class VerifiedApplies {
     }
 
     private void add(ReconcileAttempt attempt, long pair) {
-        next.computeIfAbsent(attempt.key(), any -> ConcurrentHashMap.newKeySet())
-                .add(pair);
+        next.computeIfAbsent(attempt.key(), _ -> ConcurrentHashMap.newKeySet()).add(pair);
     }
 
     /** Forgets all that was not verified since the last call. */

@@ -101,7 +101,7 @@ public final class ForegroundDeletions {
                 .toList();
         return names.contains("orphan")
                 ? Optional.of(Cascade.ORPHAN)
-                : Optional.of(Cascade.FOREGROUND).filter(any -> names.contains(FINALIZER));
+                : Optional.of(Cascade.FOREGROUND).filter(_ -> names.contains(FINALIZER));
     }
 
     public Cascade findCascade(StoredObject resource) {
@@ -113,7 +113,7 @@ public final class ForegroundDeletions {
                 .or(() -> RememberedValues.of(resource.json())
                         .get(CleanupHold.FOREGROUND)
                         .filter(resource.uid()::equals)
-                        .map(any -> Cascade.FOREGROUND))
+                        .map(_ -> Cascade.FOREGROUND))
                 .orElse(Cascade.UNKNOWN);
     }
 

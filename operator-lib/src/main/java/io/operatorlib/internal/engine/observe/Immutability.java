@@ -100,7 +100,7 @@ final class Immutability {
                 }
             }
             return true;
-        } catch (IllegalAccessException e) {
+        } catch (IllegalAccessException _) {
             return false;
         }
     }

@@ -26,8 +26,8 @@ final class KeyIndex {
             targets.put(source, Set.copyOf(now));
         }
         before.forEach(target -> remove(target, source));
-        now.forEach(target ->
-                sources.computeIfAbsent(target, any -> new TreeSet<>()).add(source));
+        now.forEach(
+                target -> sources.computeIfAbsent(target, _ -> new TreeSet<>()).add(source));
         var affected = new TreeSet<>(now);
         affected.addAll(before);
         return affected;

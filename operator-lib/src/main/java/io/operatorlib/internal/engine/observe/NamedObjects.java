@@ -193,7 +193,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
                     .decoded(change.after())
                     .<Set<ResourceKey>>map(this::keys)
                     .orElse(Set.of());
-        } catch (UndecodableException e) {
+        } catch (UndecodableException _) {
             now = Set.of(); // its observation fails in the same way, and reports that
         }
         boolean others = change.isOfStatus() && !now.equals(index.targets(change.key()));

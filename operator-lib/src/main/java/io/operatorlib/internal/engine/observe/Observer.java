@@ -140,7 +140,7 @@ public final class Observer<S, T> {
         Caches.KindCache cache = caches.of(WatchSelector.of(selection));
         List<?> all = observed.apply(kind);
         for (Object each :
-                all instanceof Children<?> children ? children.read(any -> true, Children.Read.NOTHING) : all) {
+                all instanceof Children<?> children ? children.read(_ -> true, Children.Read.NOTHING) : all) {
             if (each instanceof CustomObject<?, ?> object && object.status() == null) {
                 String namespace = Objects.requireNonNullElse(object.metadata().getNamespace(), "");
                 cache.get(new ResourceKey(
@@ -385,11 +385,11 @@ public final class Observer<S, T> {
     }
 
     private static void decodeAll(Children<?> children) {
-        children.read(any -> true, Children.Read.NOTHING);
+        children.read(_ -> true, Children.Read.NOTHING);
     }
 
     private static <C extends KubernetesObject> Optional<ObjectKind<C>> wholeKind(Selection<C, ?> selection) {
-        return selection.kind().filter(any -> WatchSelector.isWhole(selection));
+        return selection.kind().filter(_ -> WatchSelector.isWhole(selection));
     }
 
     @SuppressWarnings("unchecked") // whole objects are seen as what they are

@@ -121,7 +121,7 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         V outline;
         try {
             outline = outlines.of(selection.seenAs(), object);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return true;
         }
         // neighbours in a list often concern resources that are neighbours
@@ -226,7 +226,7 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
     private boolean mayHold(Resource<S, T> resource, V object) {
         try {
             return predicate.test(resource, object);
-        } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
+        } catch (Exception | StackOverflowError | AssertionError | LinkageError _) {
             return true; // the observation fails in the same way, and reports that
         }
     }
@@ -239,7 +239,7 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
                 value = content(item)
                         .map(object -> reader.object(selection, object))
                         .orElse(null);
-            } catch (UndecodableException e) {
+            } catch (UndecodableException _) {
                 return null;
             }
             item.whole = value == null ? null : new SoftReference<>(value);
@@ -302,7 +302,7 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
 
     /** Handles the deletion of an object, and returns the resources that it concerned. */
     synchronized Set<ResourceKey> deleted(StoredObject object) {
-        arrivals.computeIfPresent(object.key(), (key, arrival) -> arrival.uid().equals(object.uid()) ? null : arrival);
+        arrivals.computeIfPresent(object.key(), (_, arrival) -> arrival.uid().equals(object.uid()) ? null : arrival);
         Set<ResourceKey> affected = concerned(object.key());
         Item item = objects.remove(object.key());
         if (item != null) {

@@ -23,7 +23,7 @@ record ResourceCache<S, T>(Kind<S, T> type, Caches caches, ObjectReader reader) 
     Optional<Resource<S, T>> decoded(@Nullable StoredObject stored) {
         try {
             return stored == null ? Optional.empty() : Optional.of(reader.resource(type, stored, stored::json));
-        } catch (UndecodableException e) {
+        } catch (UndecodableException _) {
             return Optional.empty();
         }
     }

@@ -90,7 +90,7 @@ public final class WatchedObjects<S, T, C extends KubernetesObject, V> implement
         try {
             V object = selection().seenAs().cast(ObjectCodec.decode(reader.codec(), selection(), json));
             return !map(object, Json.key(json)).isEmpty();
-        } catch (CodecException | UndecodableException e) {
+        } catch (CodecException | UndecodableException _) {
             return true;
         }
     }

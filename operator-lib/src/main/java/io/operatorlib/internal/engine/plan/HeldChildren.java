@@ -84,7 +84,7 @@ final class HeldChildren {
         }
         Optional<CleanupHold> wanted = foreground.finalizers().stream()
                 .filter(finalizers::contains)
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .map(finalizer -> new CleanupHold(resource.uid(), finalizer));
         Map<ObjectRef, StoredObject> children = findChildren(run);
         boolean changed = false;

@@ -69,7 +69,7 @@ record MissingInputRule(PlanRun<?, ?> run, MissingInput input) {
         }
         return PlainJob.findForgottenBy(run, delete)
                 .filter(job -> isRemembered(run.objects().keyOf(JobRun.SUCCESS, job.key(), run.from())))
-                .map(any -> "the Job stays" + input.until());
+                .map(_ -> "the Job stays" + input.until());
     }
 
     /** Tells whether applies may be sent at once, because none of them can have an obstacle. */

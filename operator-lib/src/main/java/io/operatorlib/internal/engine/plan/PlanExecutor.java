@@ -54,7 +54,7 @@ public final class PlanExecutor<S, T> {
     private static final Duration POLL = Duration.ofSeconds(15);
 
     private final Reconciler<S, T> reconciler;
-    private final Reconciler<S, T> skippedCleanup = seen -> Plan.withoutStatus();
+    private final Reconciler<S, T> skippedCleanup = _ -> Plan.withoutStatus();
     private final PlanRun.Services<S, T> services;
     private final HeldChildren held;
     private final WithdrawnCleanups<S, T> withdrawn;
@@ -240,7 +240,7 @@ public final class PlanExecutor<S, T> {
         StepLog log = run.log();
         Optional<Duration> timer = run.plan().requeueAfter();
         if (!log.failures().isEmpty()) {
-            return end(run, new End.Failed(Failure.first(log.failures()), timer.filter(any -> log.keepsTimer())));
+            return end(run, new End.Failed(Failure.first(log.failures()), timer.filter(_ -> log.keepsTimer())));
         }
         if (run.attempt().isPruningPostponed()) {
             return end(run, new End.Stale("a generated Secret is not observed yet"));

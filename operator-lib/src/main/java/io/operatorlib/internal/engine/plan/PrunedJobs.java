@@ -61,7 +61,7 @@ final class PrunedJobs {
     }
 
     private void note(PlanRun<?, ?> run, ObjectRef target, Predicate<JsonObject> hasSameInput) {
-        resources.computeIfAbsent(run.from().key(), any -> new HashMap<>()).put(target, new Pruned(run, hasSameInput));
+        resources.computeIfAbsent(run.from().key(), _ -> new HashMap<>()).put(target, new Pruned(run, hasSameInput));
     }
 
     private static boolean hasInput(JsonObject job, String hash) {

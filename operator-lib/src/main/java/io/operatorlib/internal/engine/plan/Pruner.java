@@ -190,7 +190,7 @@ final class Pruner {
                         selector,
                         caches.of(selector).ownedBy(resource.key(), resource.uid()),
                         passed,
-                        (target, child) -> child.ifPresent(found::add)));
+                        (_, child) -> child.ifPresent(found::add)));
         return found;
     }
 

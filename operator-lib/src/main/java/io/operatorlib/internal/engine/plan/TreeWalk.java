@@ -163,7 +163,7 @@ final class TreeWalk<S, T> {
             Failure refusal = Failure.of(name, e.refusal());
             run.attempt().warn(refusal.reason(), name + ": " + refusal.message());
         } catch (Exception e) {
-            var unused = run.attempt().takeRefusedRotation(); // the step has failed as a whole
+            var _ = run.attempt().takeRefusedRotation(); // the step has failed as a whole
             if (hold != Hold.ALL && StepRefusedException.onlyDelays(e)) {
                 endDelayed(step, name, e);
             } else {

@@ -72,7 +72,7 @@ public final class EventSources {
         for (long left = delay.toNanos(); left > 0 && !stopped; left = end - scheduler.nanoTime()) {
             try {
                 scheduler.sleep(Duration.ofNanos(left));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 LOG.debug("the thread of an event source was interrupted kind={} stopped={}", plural, stopped);
             }
         }

@@ -428,7 +428,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                 }
                 gate.await(ticket, Duration.ofNanos(table.idleFor(now, atMost)));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         table.inFlight().forEach(Poll::interrupt);
@@ -479,7 +479,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
     private void poll(Poll poll) {
         Slot slot = poll.slot;
         Optional<StoredObject> resource = observer.selected(slot.key());
-        Duration delay = resource.flatMap(any -> systems.find(slot.type()))
+        Duration delay = resource.flatMap(_ -> systems.find(slot.type()))
                 .map(kind -> kind.untilListing(slot.key()))
                 .orElse(Duration.ZERO);
         if (!delay.isZero()) {
@@ -513,7 +513,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         }
         poll.memory = bytes;
         SeenSecrets secrets = observer.secretsSeenBy(resource.key());
-        try (var unused = LogScope.open(secrets::conceal)) {
+        try (var _ = LogScope.open(secrets::conceal)) {
             poll(poll, resource, secrets);
         } finally {
             observer.forgetSecretsIfGone(resource.key());
@@ -536,7 +536,7 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                 return;
             }
             state = result.get();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             state = Polled.failed("interrupted", Cause.Type.SOURCE_FAILED);
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {

@@ -491,7 +491,7 @@ final class ExternalStateTable {
             if (places.admits(outlook)) {
                 return next;
             }
-            deferred.computeIfAbsent(outlook, any -> new LinkedHashSet<>()).add(next.get());
+            deferred.computeIfAbsent(outlook, _ -> new LinkedHashSet<>()).add(next.get());
         }
         return Optional.empty();
     }

@@ -116,7 +116,7 @@ final class ListingTurns<S, T> {
         synchronized (overdue) {
             overdue.remove(poll);
         }
-        var unused = leave(new Holder(poll.slot, poll.entered ? poll : null));
+        var _ = leave(new Holder(poll.slot, poll.entered ? poll : null));
     }
 
     /** Forgets the slot of a resource that no longer exists, and returns whether another listing has become due. */

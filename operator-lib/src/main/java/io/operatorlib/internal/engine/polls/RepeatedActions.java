@@ -40,12 +40,12 @@ final class RepeatedActions {
 
     /** Forgets the actions that a plan does not name, because one of its own may have undone them. */
     synchronized void keepOnly(ResourceKey key, Set<PlannedAction> plan) {
-        last.computeIfAbsent(key, any -> new HashMap<>()).keySet().retainAll(plan);
+        last.computeIfAbsent(key, _ -> new HashMap<>()).keySet().retainAll(plan);
     }
 
     /** Records a success. */
     synchronized void done(ResourceKey key, PlannedAction action, long now) {
-        var actions = last.computeIfAbsent(key, any -> new HashMap<>());
+        var actions = last.computeIfAbsent(key, _ -> new HashMap<>());
         int times = last(key, action)
                 .filter(before ->
                         now - before.notBefore() < DELAY.delay(before.times()).toNanos())

@@ -100,7 +100,7 @@ public record InheritedValues(Memory memory, ReconcileAttempt attempt, Snapshot<
     /** The records that count only for certain claims, with the values that belong to them. */
     private static Set<String> findKeysOnClaims(Map<String, String> values) {
         var keys = new HashSet<String>();
-        values.forEach((key, value) -> {
+        values.forEach((key, _) -> {
             if (ClaimsOfRecord.find(key, other -> Optional.ofNullable(values.get(other)))
                     .isPresent()) {
                 keys.addAll(List.of(key, ClaimsOfRecord.keyOf(key)));

@@ -37,7 +37,7 @@ public final class PlannedSecrets {
                         String.valueOf(secret.getMetadata().getName()));
                 attempt.secrets().add(kind, key, ObjectCodec.encode(Codec.SHARED, secret));
             }
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             // the step fails in the same way when its turn comes, and reports that
         }
     }

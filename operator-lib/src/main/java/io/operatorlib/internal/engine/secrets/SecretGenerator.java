@@ -437,7 +437,7 @@ public final class SecretGenerator<S, T> {
                 secret.keys().forEach(Json.object(goal, "data")::remove);
             } else if (!isOurs(live)) {
                 SecretRotation.findRefusal(target, live, secret)
-                        .filter(any -> !from.meta().deleting())
+                        .filter(_ -> !from.meta().deleting())
                         .ifPresent(attempt::refuseRotation);
             } else if (SecretRotation.isPassedOver(live, secret, uid)) {
                 attempt.warn(

@@ -282,7 +282,7 @@ public final class Claims {
                         ticket,
                         waiting() == 0 ? IDLE : Duration.ofNanos(Math.max(0, nextRound - scheduler.nanoTime())));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

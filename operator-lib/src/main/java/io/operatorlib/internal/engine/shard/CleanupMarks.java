@@ -67,7 +67,7 @@ public final class CleanupMarks {
         for (Declarations<?, ?> controller : controllers) {
             if (controller.kind().namespaced() && !controller.finalizers().isEmpty()) {
                 finalizers
-                        .computeIfAbsent(KindRef.of(controller.kind()), any -> new TreeSet<>())
+                        .computeIfAbsent(KindRef.of(controller.kind()), _ -> new TreeSet<>())
                         .addAll(controller.finalizers());
             }
         }

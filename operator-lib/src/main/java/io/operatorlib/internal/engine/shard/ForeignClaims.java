@@ -184,7 +184,7 @@ public final class ForeignClaims {
                         ? timing.duration()
                         : Collections.max(List.of(wait, Collections.min(List.of(wait.multipliedBy(2), LONGEST_WAIT))));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -226,7 +226,7 @@ public final class ForeignClaims {
             synchronized (this) {
                 return isLasting(e) && claimed.remove(resource, claim);
             }
-        } catch (KubeApi.NoReplyException | LeadershipLostException | IncompleteCrdException e) {
+        } catch (KubeApi.NoReplyException | LeadershipLostException | IncompleteCrdException _) {
             return false;
         }
     }
@@ -237,9 +237,9 @@ public final class ForeignClaims {
             return (elected && holder.namespace().equals(format.unsharded().namespace())) || leases.vacant(holder);
         } catch (ApiException e) {
             return isLasting(e);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return true; // a user has written a claim that names no Lease
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             return false;
         }
     }

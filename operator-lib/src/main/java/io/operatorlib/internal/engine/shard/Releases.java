@@ -72,14 +72,14 @@ public final class Releases {
     }
 
     private synchronized void resume(ObjectRef resource, String controller) {
-        stopped.computeIfPresent(resource, (any, versions) -> {
+        stopped.computeIfPresent(resource, (_, versions) -> {
             versions.remove(controller);
             return versions.isEmpty() ? null : versions;
         });
     }
 
     private synchronized boolean isLastToStop(ObjectRef resource, String controller, String version) {
-        var versions = stopped.computeIfAbsent(resource, any -> new HashMap<>());
+        var versions = stopped.computeIfAbsent(resource, _ -> new HashMap<>());
         versions.put(controller, version);
         return Collections.frequency(versions.values(), version) == Collections.frequency(controllers, resource.kind());
     }

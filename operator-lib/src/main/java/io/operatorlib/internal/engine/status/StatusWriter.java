@@ -289,7 +289,7 @@ public final class StatusWriter<S, T> {
             return stored.changed() ? Report.WRITTEN : Report.UNNECESSARY;
         } catch (ApiException e) {
             return e.conflict() || PASSING.contains(e.code()) ? Report.FAILED : Report.REFUSED;
-        } catch (KubeApi.NoReplyException | StaleObservationException e) {
+        } catch (KubeApi.NoReplyException | StaleObservationException _) {
             return Report.FAILED; // the failure itself is in the log
         }
     }
@@ -329,7 +329,7 @@ public final class StatusWriter<S, T> {
                 }
                 // an equal failure of this controller changes nothing, so the other manager stays its author
                 foreignFailure(object, generation)
-                        .filter(any -> foreignFailure(result, generation).isEmpty())
+                        .filter(_ -> foreignFailure(result, generation).isEmpty())
                         .ifPresent(failure -> overwritten.put(target.key(), failure));
                 return new Stored(Json.object(result, "status"), true);
             } catch (ApiException e) {
@@ -404,7 +404,7 @@ public final class StatusWriter<S, T> {
         }
         complete(document, attempt, object, generation, outcome);
         pendingPoll
-                .filter(any -> form.isOpen())
+                .filter(_ -> form.isOpen())
                 .map(poll -> poll.toOutcome(scheduler.now(), 1))
                 .ifPresent(poll -> document.awaitPoll(poll, isHarmless(poll)));
         return document.json();
@@ -532,7 +532,7 @@ public final class StatusWriter<S, T> {
         return StatusDocument.condition(Json.object(object, "status"), Condition.RECONCILED)
                 .filter(condition -> Json.text(condition, "status").equals(Condition.Status.FALSE.text())
                         && Json.number(0, condition, "observedGeneration") == generation)
-                .filter(condition -> StatusOwners.authorOf(object, Condition.RECONCILED)
+                .filter(_ -> StatusOwners.authorOf(object, Condition.RECONCILED)
                         .filter(author -> !author.equals(writer.statusManager()))
                         .isPresent())
                 .map(condition -> generation + " " + Json.text(condition, "reason"));

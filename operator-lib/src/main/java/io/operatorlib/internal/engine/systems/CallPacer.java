@@ -46,7 +46,7 @@ public final class CallPacer {
     }
 
     private Server find(String server, long now) {
-        return servers.computeIfAbsent(server, any -> new Server(now));
+        return servers.computeIfAbsent(server, _ -> new Server(now));
     }
 
     /** Waits until a call may begin. Returns false during a pause, because no thread should be held for that long. */

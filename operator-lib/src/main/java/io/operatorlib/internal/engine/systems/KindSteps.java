@@ -237,7 +237,7 @@ final class KindSteps<S, T, D> {
     private ExternalWrite change(String what, String name, Object value, ExternalWrite.Body write) {
         return new ExternalWrite(what + "the " + kind + " " + name, value, this::takeTurn, context -> {
             if (managed.ageOf(latest).compareTo(RECENT) > 0) {
-                latest = managed.list(from.seen(), wait -> {}, () -> false);
+                latest = managed.list(from.seen(), _ -> {}, () -> false);
             }
             Object present = latest.get(name);
             if (present == null

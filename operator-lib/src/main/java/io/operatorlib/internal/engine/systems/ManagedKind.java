@@ -113,7 +113,7 @@ public final class ManagedKind<S, T, D> {
     /** How long the next listing for a resource has to wait until it shows the last write. */
     public Duration untilListing(ResourceKey resource) {
         long now = scheduler.nanoTime();
-        Duration delay = system.listingDelay().minusNanos(now - lastWrites.computeIfAbsent(resource, any -> now));
+        Duration delay = system.listingDelay().minusNanos(now - lastWrites.computeIfAbsent(resource, _ -> now));
         return Comparators.max(delay, Duration.ZERO);
     }
 
@@ -267,8 +267,8 @@ public final class ManagedKind<S, T, D> {
     }
 
     void write(Observed<S, T> seen, Optional<String> password, ActionContext context, Write<D> write) throws Exception {
-        RunningCall call = begin(seen, password, () -> context.timeout(system.deadline()), wait -> {});
-        var unused = context.remainingTime(); // also for a client that never asks
+        RunningCall call = begin(seen, password, () -> context.timeout(system.deadline()), _ -> {});
+        var _ = context.remainingTime(); // also for a client that never asks
         try {
             write.call(client, call);
         } catch (Exception e) {

@@ -95,7 +95,7 @@ final class PlanExpansion<S, T> {
     }
 
     private Map<String, Step.ApplyExternal> wantedOf(ExternalKind<?> kind) {
-        return wanted.computeIfAbsent(kind.type(), any -> new HashMap<>());
+        return wanted.computeIfAbsent(kind.type(), _ -> new HashMap<>());
     }
 
     private List<Step> expand(List<Step> sequence, Set<Step.ApplyExternal> applied) {
@@ -163,7 +163,7 @@ final class PlanExpansion<S, T> {
         Set<String> names = wantedOf(kind).keySet();
         List<String> unwanted = found.findUnwanted(names);
         Optional<String> obstacle = missingAnswer
-                .filter(any -> !from.meta().deleting())
+                .filter(_ -> !from.meta().deleting())
                 .map(poll -> poll.step() + " has an answer: " + poll.message());
         if (obstacle.isEmpty()) {
             found.prune(names, steps);
@@ -184,7 +184,7 @@ final class PlanExpansion<S, T> {
     private Optional<KindSteps<S, T, ?>> findListed(ExternalKind<?> kind) {
         ManagedKind<S, T, ?> managed = kinds.apply(kind);
         return Listing.of(from.seen(), kind)
-                .map(listing -> listed.computeIfAbsent(kind.type(), any -> new KindSteps<>(managed, from, listing)));
+                .map(listing -> listed.computeIfAbsent(kind.type(), _ -> new KindSteps<>(managed, from, listing)));
     }
 
     private static void waitUntil(String what, List<Step> steps) {

@@ -91,7 +91,7 @@ final class RunningCall implements ExternalCall {
 
     @Override
     public List<V1Pod> hostPods() {
-        var unused = requireHosts();
+        var _ = requireHosts();
         return seen.watched(V1Pod.class);
     }
 

@@ -81,8 +81,8 @@ public final class FieldManagers {
                     kinds.size() == 1
                             ? this.operator
                             : unused(prefix + (names.get(i).isEmpty() ? name(kind) : identity)));
-            siblings.computeIfAbsent(kind, any -> new Siblings()).add(current.get(i), controllers.get(i));
-            ownerless.computeIfAbsent(kind, any -> new OwnerlessObjects()).add(current.get(i));
+            siblings.computeIfAbsent(kind, _ -> new Siblings()).add(current.get(i), controllers.get(i));
+            ownerless.computeIfAbsent(kind, _ -> new OwnerlessObjects()).add(current.get(i));
             if (ambiguous && given.indexOf(identity) == i) {
                 LOG.warn(
                         "several controllers of one kind are known only by their order: name them with Controller.reconcile(name, reconciler) kind={}",

@@ -111,7 +111,7 @@ public final class PendingWrites {
         for (Caches.KindCache cache : caches.holding(target.kind())) {
             if (cache.covers(target.key())) {
                 synchronized (this) {
-                    pending.computeIfAbsent(resource, any -> new LinkedHashMap<>())
+                    pending.computeIfAbsent(resource, _ -> new LinkedHashMap<>())
                             .put(target, what);
                 }
                 return;
@@ -151,7 +151,7 @@ public final class PendingWrites {
 
     private synchronized void remove(ResourceKey resource, ObjectRef target) {
         stopAwaiting(resource, target);
-        pending.computeIfPresent(resource, (any, open) -> {
+        pending.computeIfPresent(resource, (_, open) -> {
             open.remove(target);
             return open.isEmpty() ? null : open;
         });
@@ -183,11 +183,11 @@ public final class PendingWrites {
 
     private synchronized void awaitEvents(ResourceKey resource, Set<ObjectRef> targets) {
         targets.forEach(target ->
-                awaitingEvents.computeIfAbsent(target, any -> new TreeSet<>()).add(resource));
+                awaitingEvents.computeIfAbsent(target, _ -> new TreeSet<>()).add(resource));
     }
 
     private synchronized void stopAwaiting(ResourceKey resource, ObjectRef target) {
-        awaitingEvents.computeIfPresent(target, (any, resources) -> {
+        awaitingEvents.computeIfPresent(target, (_, resources) -> {
             resources.remove(resource);
             return resources.isEmpty() ? null : resources;
         });

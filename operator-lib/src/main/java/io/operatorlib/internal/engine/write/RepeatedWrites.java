@@ -81,7 +81,7 @@ public final class RepeatedWrites {
     /** Records a change of an object that concerns a resource. */
     public synchronized void changed(ResourceKey resource, KindRef kind, Change change) {
         unstable.changed(resource, kind, change);
-        var since = causes.computeIfAbsent(resource, any -> new Causes());
+        var since = causes.computeIfAbsent(resource, _ -> new Causes());
         if (since.others || since.events.size() >= MOST_EVENTS) {
             causedByOthers(resource);
             return;
@@ -104,19 +104,19 @@ public final class RepeatedWrites {
     }
 
     private void causedByOthers(ResourceKey resource) {
-        var since = causes.computeIfAbsent(resource, any -> new Causes());
+        var since = causes.computeIfAbsent(resource, _ -> new Causes());
         since.others = true;
         since.events.clear();
     }
 
     /** Records a write for a resource, with the version that it returned. */
     synchronized void written(ResourceKey resource, ObjectRef object, String version) {
-        chains.computeIfAbsent(resource, any -> new Chain()).written.add(new Version(object, version));
+        chains.computeIfAbsent(resource, _ -> new Chain()).written.add(new Version(object, version));
     }
 
     /** Records which fields of its status a resource is about to change. */
     synchronized void statusChanges(ResourceKey resource, List<String> fields) {
-        chains.computeIfAbsent(resource, any -> new Chain()).statusFields = List.copyOf(fields);
+        chains.computeIfAbsent(resource, _ -> new Chain()).statusFields = List.copyOf(fields);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class RepeatedWrites {
             chains.remove(resource);
             return Optional.empty();
         }
-        var chain = chains.computeIfAbsent(resource, any -> new Chain());
+        var chain = chains.computeIfAbsent(resource, _ -> new Chain());
         chain.repetitions = chain.effects.addAll(effects) ? 0 : chain.repetitions + 1;
         chain.asked = requeueAfter
                 .filter(time -> time.compareTo(UnstableObjects.DELAY.cap()) < 0)

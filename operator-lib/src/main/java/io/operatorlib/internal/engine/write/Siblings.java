@@ -73,7 +73,7 @@ public final class Siblings {
             Set<ObjectRef> wanted,
             Set<KindRef> prunes,
             Predicate<ObjectRef> exists) {
-        var all = views.computeIfAbsent(resource.key(), any -> new HashMap<>());
+        var all = views.computeIfAbsent(resource.key(), _ -> new HashMap<>());
         var view = new View(version(resource), new HashSet<>(named), wanted, prunes, new HashSet<>());
         View before = all.put(applier, view);
         if (before != null) {
@@ -157,8 +157,8 @@ public final class Siblings {
     /** Reserves the key of a recorded action for a controller. Returns false if another one has used it for this resource. */
     public synchronized boolean claimKey(String applier, ResourceKey resource, String key) {
         return isAlone()
-                || keys.computeIfAbsent(resource, any -> new HashMap<>())
-                        .computeIfAbsent(key, any -> applier)
+                || keys.computeIfAbsent(resource, _ -> new HashMap<>())
+                        .computeIfAbsent(key, _ -> applier)
                         .equals(applier);
     }
 

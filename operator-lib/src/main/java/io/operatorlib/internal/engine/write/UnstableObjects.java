@@ -166,7 +166,7 @@ public final class UnstableObjects {
 
     /** Records the creation of a Job. */
     public synchronized void ran(ResourceKey resource, DesiredObject job, long now) {
-        Map<ObjectRef, Runs> own = jobs.computeIfAbsent(resource, any -> new HashMap<>());
+        Map<ObjectRef, Runs> own = jobs.computeIfAbsent(resource, _ -> new HashMap<>());
         own.values().removeIf(runs -> now - runs.at() > 2 * DELAY.cap().toNanos());
         Runs before = own.get(job.target());
         int count = before == null || sameInput(before.last(), job.json()) ? 1 : before.count() + 1;
@@ -190,8 +190,8 @@ public final class UnstableObjects {
     synchronized void written(
             ResourceKey resource, ObjectRef target, NoOpWriteCache.Part part, JsonObject content, long now) {
         Series series = resources
-                .computeIfAbsent(resource, any -> new HashMap<>())
-                .computeIfAbsent(new Write(target, part), any -> new Series());
+                .computeIfAbsent(resource, _ -> new HashMap<>())
+                .computeIfAbsent(new Write(target, part), _ -> new Series());
         long written = Fingerprint.of(content);
         if (written != series.written) {
             series.writes++;

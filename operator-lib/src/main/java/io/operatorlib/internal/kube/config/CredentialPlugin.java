@@ -165,9 +165,9 @@ final class CredentialPlugin {
         try {
             return console != null
                     && Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
-        } catch (NoSuchMethodException e) {
+        } catch (NoSuchMethodException _) {
             return true;
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return false;
         }
     }
@@ -191,7 +191,7 @@ final class CredentialPlugin {
         threads.execute(reading);
         try {
             return reading.get(longest.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw problem("command: " + settings.command().get(0) + " has not ended after " + longest);
         } catch (ExecutionException e) {
             throw problem("command: its output cannot be read: " + e.getCause());
@@ -203,7 +203,7 @@ final class CredentialPlugin {
         JsonObject reply;
         try {
             reply = Json.parse(output);
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             throw problem("command: it did not print an ExecCredential as JSON"); // the cause might show a secret
         }
         String version = Json.text(reply, "apiVersion");
@@ -225,7 +225,7 @@ final class CredentialPlugin {
                     expiry.isEmpty()
                             ? Instant.MAX
                             : OffsetDateTime.parse(expiry).toInstant());
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             throw problem("command: it printed the expirationTimestamp " + expiry + ", which is no time");
         }
     }

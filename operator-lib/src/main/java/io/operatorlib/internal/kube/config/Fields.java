@@ -127,7 +127,7 @@ record Fields(String place, Path folder, Map<?, ?> values) {
         String text = text(field);
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(folder.resolve(text));
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             throw refused(field, "is not the path of a file");
         }
     }
@@ -146,7 +146,7 @@ record Fields(String place, Path folder, Map<?, ?> values) {
         try {
             byte[] text = Base64.getDecoder().decode(encoded);
             return new Material(place + inline, new String(text, StandardCharsets.UTF_8), Optional.empty());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw refused(inline, "is not base64");
         }
     }

@@ -34,7 +34,7 @@ final class Kubeconfig {
         for (Path file : files) {
             try {
                 all.add(file, YamlReader.text(file));
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 // as kubectl: KUBECONFIG may name files that do not exist yet
             } catch (IOException e) {
                 throw new IllegalStateException("the kubeconfig " + file + " cannot be read: " + e, e);

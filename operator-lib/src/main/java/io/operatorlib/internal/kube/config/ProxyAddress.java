@@ -58,7 +58,7 @@ record ProxyAddress(String url, boolean socks, String host, int port, String aut
     void configure(OkHttpClient.Builder client) {
         client.proxy(new Proxy(socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP, new InetSocketAddress(host, port)));
         if (!authorization.isEmpty()) {
-            client.proxyAuthenticator((route, response) -> response.request().header("Proxy-Authorization") != null
+            client.proxyAuthenticator((_, response) -> response.request().header("Proxy-Authorization") != null
                     ? null // refused
                     : response.request()
                             .newBuilder()

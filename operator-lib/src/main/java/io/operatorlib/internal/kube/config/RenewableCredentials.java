@@ -67,7 +67,7 @@ final class RenewableCredentials {
             return await(replace(now), atMost);
         }
         if (!time.isBefore(now.renewal())) {
-            var unused = replace(now);
+            var _ = replace(now);
         }
         return now;
     }
@@ -148,7 +148,7 @@ final class RenewableCredentials {
         }
         try {
             return !await(next, atMost).same(old);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // the caller reports the 401
         }
     }

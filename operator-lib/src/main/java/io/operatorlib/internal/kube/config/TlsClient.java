@@ -37,10 +37,10 @@ final class TlsClient {
             SSLSocketFactory sockets = context.getSocketFactory();
             client.sslSocketFactory(name.isEmpty() ? sockets : new Renamed(sockets, name), trust);
             if (settings.insecure()) {
-                client.hostnameVerifier((host, session) -> true);
+                client.hostnameVerifier((_, _) -> true);
             } else if (!name.isEmpty()) {
                 var usual = new OkHttpClient().hostnameVerifier();
-                client.hostnameVerifier((host, session) -> usual.verify(name, session));
+                client.hostnameVerifier((_, session) -> usual.verify(name, session));
             }
         } catch (GeneralSecurityException e) {
             throw new IOException("this JVM cannot use the certificates: " + e.getMessage(), e);

@@ -70,7 +70,7 @@ record TlsIdentity(List<X509Certificate> authorities, List<X509Certificate> chai
             signature.initVerify(certificate.getPublicKey());
             signature.update(SAMPLE);
             return signature.verify(signed);
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

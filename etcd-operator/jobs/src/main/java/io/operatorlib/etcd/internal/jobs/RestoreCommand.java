@@ -81,7 +81,7 @@ public final class RestoreCommand {
                 case "finish" -> command.finish(snapshot);
                 default -> printUsage(err);
             };
-        } catch (CommandLine.ParameterException e) {
+        } catch (CommandLine.ParameterException _) {
             return printUsage(err);
         } catch (ContentException e) {
             err.println("the database that etcdutl has made " + e.getMessage());
@@ -153,7 +153,7 @@ public final class RestoreCommand {
             for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(path);
             }
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             // there is nothing left of an earlier attempt
         }
     }

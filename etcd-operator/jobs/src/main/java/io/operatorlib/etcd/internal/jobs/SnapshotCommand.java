@@ -103,7 +103,7 @@ public final class SnapshotCommand {
             if (!ended.await(CLEAN_UP_SECONDS, TimeUnit.SECONDS)) {
                 System.err.println("the upload was not removed in time; the next snapshot removes it");
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -99,7 +99,7 @@ final class RestoreCommandTest {
 
     @Test
     void wrongArgumentsAreAnsweredWithTheRightOnes() {
-        assertThat(RestoreCommand.run(List.of("fetch"), new PrintStream(err, true, StandardCharsets.UTF_8), any -> 0))
+        assertThat(RestoreCommand.run(List.of("fetch"), new PrintStream(err, true, StandardCharsets.UTF_8), _ -> 0))
                 .isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("restore finish --data-dir DIR");
     }

@@ -95,7 +95,7 @@ final class RestoreOnRealEtcdIT {
                 if (answer.statusCode() == 200) {
                     return Optional.of(JsonParser.parseString(answer.body()).getAsJsonObject());
                 }
-            } catch (ConnectException e) {
+            } catch (ConnectException _) {
                 // it has not opened its port yet
             }
             return Optional.empty();

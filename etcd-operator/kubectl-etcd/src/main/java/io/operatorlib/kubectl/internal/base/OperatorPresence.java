@@ -46,7 +46,7 @@ public record OperatorPresence(State state, String namespace, String message) {
     private static List<Doc> listLeases(Kubectl kubectl, String expected) {
         try {
             return kubectl.list("leases", "--all-namespaces", "--field-selector=metadata.namespace!=kube-node-lease");
-        } catch (Failure e) {
+        } catch (Failure _) {
             var lease = kubectl.in(expected).get("leases", LEASE);
             if (!lease.exists()) {
                 throw new Failure("its Lease is not in the namespace " + expected + ": set --operator-namespace");
@@ -103,7 +103,7 @@ public record OperatorPresence(State state, String namespace, String message) {
                     .map(String::strip)
                     .filter(Resources::isName)
                     .toList();
-        } catch (Failure e) {
+        } catch (Failure _) {
             return List.of();
         }
     }

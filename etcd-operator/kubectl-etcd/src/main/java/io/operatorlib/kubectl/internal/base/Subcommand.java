@@ -37,7 +37,7 @@ public abstract class Subcommand implements Callable<Integer> {
             terminal.tell("error: " + (e.isForbidden() ? "not permitted. " : "") + e.text());
             terminal.tell(aftermath);
             return ExitCode.SOFTWARE;
-        } catch (Interruption e) {
+        } catch (Interruption _) {
             terminal.tell("\nInterrupted. " + Text.or(aftermath, "Nothing was changed."));
             return Interruption.EXIT_CODE;
         }

@@ -103,8 +103,8 @@ public final class TemporaryJob implements AutoCloseable {
                     .list("events", "--field-selector=type=Warning,involvedObject.name=" + Text.or(pod.name(), name))
                     .stream()
                     .map(Resources::describe)
-                    .reduce(known, (earlier, later) -> later);
-        } catch (Failure e) {
+                    .reduce(known, (_, later) -> later);
+        } catch (Failure _) {
             return known;
         }
     }

@@ -88,9 +88,7 @@ public final class Wait {
             troubles.remove(trouble);
             return false;
         }
-        return troubles.computeIfAbsent(trouble, any -> host.now())
-                .plus(PATIENCE)
-                .isBefore(host.now());
+        return troubles.computeIfAbsent(trouble, _ -> host.now()).plus(PATIENCE).isBefore(host.now());
     }
 
     public void show(String state) {

@@ -83,7 +83,7 @@ final class Completion {
                             .map(Doc::name);
                 default -> Stream.empty();
             };
-        } catch (Failure | Interruption e) {
+        } catch (Failure | Interruption _) {
             return Stream.empty(); // an error would garble the line that the user is typing
         }
     }

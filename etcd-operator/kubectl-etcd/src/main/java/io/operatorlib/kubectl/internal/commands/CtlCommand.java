@@ -153,7 +153,7 @@ final class CtlCommand extends ClusterCommand {
     private int exec(Kubectl kubectl, Doc pod) {
         var command = new ArrayList<>(List.of("exec", "--stdin", pod.name(), "--container=" + CONTAINER, "--"));
         command.addAll(etcdctl());
-        return attach(kubectl.command(command), environment -> {});
+        return attach(kubectl.command(command), _ -> {});
     }
 
     /** A pod with the image, the certificate and the security settings of a member, and without its data. */

@@ -38,7 +38,7 @@ public final class KubectlEtcd {
                     .forEach(terminal::print);
             return 0;
         }
-        return line.setParameterExceptionHandler((wrong, all) -> {
+        return line.setParameterExceptionHandler((wrong, _) -> {
                     terminal.tell("error: " + wrong.getMessage() + "\nSee "
                             + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help");
                     return ExitCode.USAGE;

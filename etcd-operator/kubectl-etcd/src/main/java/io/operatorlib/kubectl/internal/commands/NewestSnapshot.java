@@ -62,6 +62,6 @@ record NewestSnapshot(Store.Listing listing, boolean severalStores, Doc cluster)
                 .filter(snapshot -> !snapshot.is("clusterId", newest.text("clusterId")))
                 .anyMatch(other -> !cluster.is("status.clusterId", newest.text("clusterId"))
                         || other.time("takenAt").isBefore(created));
-        return Optional.of("the snapshots are of different etcd clusters").filter(any -> mixed);
+        return Optional.of("the snapshots are of different etcd clusters").filter(_ -> mixed);
     }
 }

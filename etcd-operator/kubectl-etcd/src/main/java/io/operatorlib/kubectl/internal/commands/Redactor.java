@@ -68,7 +68,7 @@ final class Redactor {
     private final Set<String> learned = new TreeSet<>();
 
     void learnSecret(Doc secret) {
-        secret.at("data").without("username").fields().forEach((key, encoded) -> {
+        secret.at("data").without("username").fields().forEach((_, encoded) -> {
             String value = new String(Base64.getDecoder().decode(encoded.text()), UTF_8);
             learn(encoded.text());
             learn(value.strip());

@@ -158,7 +158,7 @@ abstract class ReplaceDataCommand extends ChangeCommand {
     private static List<Doc> findPods(Kubectl kubectl, Doc cluster) {
         try {
             return Resources.memberPods(kubectl, cluster);
-        } catch (Failure e) {
+        } catch (Failure _) {
             return List.of(); // the permission is optional
         }
     }

@@ -71,14 +71,14 @@ final class ReportCommand extends ClusterCommand {
         boolean withLogs = learnSecrets(kubectl, secrets) && !noLogs;
         pods.addAll(
                 collect("operator-pods", () -> kubectl.in(operator.namespace()).list("pods", OperatorPresence.PODS)));
-        objects.replaceAll((name, value) -> redactor.blank(value));
+        objects.replaceAll((_, value) -> redactor.blank(value));
         objects.put("status", StatusCommand.collect(kubectl, cluster, operator));
         collectText("versions.txt", () -> Plugin.describeVersion() + "\n" + kubectl.run("version"));
         if (withLogs) {
             pods.forEach(pod -> collectLogs(kubectl.in(pod.text("metadata.namespace")), pod));
         }
         texts.put("omitted.txt", String.join("\n", omitted));
-        texts.replaceAll((name, text) -> redactor.scrub(text)
+        texts.replaceAll((_, text) -> redactor.scrub(text)
                 .lines()
                 .map(line -> Text.clean(line) + "\n")
                 .collect(Collectors.joining()));

@@ -88,7 +88,7 @@ final class RestoreCommand extends ReplaceDataCommand {
                                                 .replace(' ', 'T'))
                                         .toInstant()
                                         .toString());
-            } catch (DateTimeException | NumberFormatException e) {
+            } catch (DateTimeException | NumberFormatException _) {
                 throw new CommandLine.TypeConversionException("'" + text
                         + "' is not latest, a revision, or a time with its zone, such as 2030-12-24T14:07:30Z");
             }
@@ -118,7 +118,7 @@ final class RestoreCommand extends ReplaceDataCommand {
         if (showRevision && !to.exists()) {
             throw new Failure("--show-revision needs a target, such as --to latest. Nothing was changed.");
         }
-        var last = done.stream().findFirst().filter(any -> !isLost(cluster)).orElse(Doc.NONE);
+        var last = done.stream().findFirst().filter(_ -> !isLost(cluster)).orElse(Doc.NONE);
         refuseRepeat(
                 last,
                 repeats(last, cluster)

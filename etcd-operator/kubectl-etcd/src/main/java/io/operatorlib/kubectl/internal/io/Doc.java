@@ -46,7 +46,7 @@ public record Doc(JsonElement json) {
             reader.setNestingLimit(DEEPEST);
             var parsed = JsonParser.parseReader(reader);
             return parsed.isJsonObject() && reader.peek() == JsonToken.END_DOCUMENT ? new Doc(parsed) : NONE;
-        } catch (JsonParseException | IOException e) {
+        } catch (JsonParseException | IOException _) {
             return NONE;
         }
     }
@@ -102,7 +102,7 @@ public record Doc(JsonElement json) {
     public Instant time(String path) {
         try {
             return OffsetDateTime.parse(text(path)).toInstant();
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Instant.EPOCH;
         }
     }
@@ -157,7 +157,7 @@ public record Doc(JsonElement json) {
     }
 
     public Doc withField(String name, Object value) {
-        var copy = filter(any -> true);
+        var copy = filter(_ -> true);
         copy.json.getAsJsonObject().add(name, of(value).json);
         return copy;
     }
@@ -167,7 +167,7 @@ public record Doc(JsonElement json) {
         if (!patch.json.isJsonObject()) {
             return patch;
         }
-        var merged = filter(any -> true);
+        var merged = filter(_ -> true);
         for (String name : patch.fields().keySet()) {
             merged = patch.field(name).exists()
                     ? merged.withField(name, field(name).merge(patch.field(name)))

@@ -60,7 +60,7 @@ public final class LocalHost implements Host, AutoCloseable {
             if (!closed.await(CLEANUP_SECONDS, TimeUnit.SECONDS)) {
                 err.println("Interrupted. The cleanup has not ended in time.");
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -122,7 +122,7 @@ public final class LocalHost implements Host, AutoCloseable {
     private static void write(Process process, String input) {
         try (var stream = process.getOutputStream()) {
             stream.write(input.getBytes(UTF_8));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // it has ended early, and its own error tells why
         }
     }
@@ -184,9 +184,9 @@ public final class LocalHost implements Host, AutoCloseable {
         for (long waited = 0; waited < limit.toMillis(); waited += SLICE_MILLIS) {
             try {
                 return Optional.of(task.get(SLICE_MILLIS, TimeUnit.MILLISECONDS));
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 interruptIf(signalled);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new Interruption();
             } catch (ExecutionException e) {

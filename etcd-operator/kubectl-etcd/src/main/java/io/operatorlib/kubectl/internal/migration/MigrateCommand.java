@@ -156,7 +156,7 @@ public final class MigrateCommand extends Subcommand {
                 if (objects.isUnfinished(present)) {
                     throw new Failure("the migration to " + name + " is not complete. Run the command without --check");
                 }
-                var renewal = etcd.findRenewal(wait, Duration.ZERO, state -> {});
+                var renewal = etcd.findRenewal(wait, Duration.ZERO, _ -> {});
                 String unchanged = compare(objects, etcd, present);
                 if (renewal.isPresent()) {
                     throw new Failure(renewal.get() + "\n" + unchanged + ", so it is enough to point that client to "

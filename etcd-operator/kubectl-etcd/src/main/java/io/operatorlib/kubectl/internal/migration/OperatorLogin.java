@@ -68,7 +68,7 @@ record OperatorLogin(SourceStatefulSet source, String name, MigrationPlan plan) 
             var found =
                     COMMON_NAME.matcher(certificate.getSubjectX500Principal().getName());
             return Optional.of(found.find() ? found.group(1) : "");
-        } catch (CertificateException e) {
+        } catch (CertificateException _) {
             throw refuse("the Secret " + secret.name() + " has no certificate in " + key);
         }
     }

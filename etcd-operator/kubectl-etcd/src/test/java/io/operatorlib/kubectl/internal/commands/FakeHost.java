@@ -41,11 +41,11 @@ public final class FakeHost implements Host {
     public Runnable aroundCall = () -> {};
 
     /** Answers a command in a pod. */
-    public Function<List<String>, Result> onExec = command -> new Result(0, "", "");
+    public Function<List<String>, Result> onExec = _ -> new Result(0, "", "");
 
     public Runnable onSleep = () -> {};
     Supplier<String> answer = () -> "";
-    Consumer<Map<String, String>> onAttach = environment -> {};
+    Consumer<Map<String, String>> onAttach = _ -> {};
     public boolean terminal;
     public boolean leaseRenewed = true;
     public int columns = 80;

@@ -390,7 +390,7 @@ class MigrateCommandTest {
     void anUnverifiedSnapshotIsNotRestored() {
         host.onSleep = () -> {
             old.operate();
-            host.objects.computeIfPresent(BACKUP, (key, backup) -> backup.with("status.snapshot.verified", false));
+            host.objects.computeIfPresent(BACKUP, (_, backup) -> backup.with("status.snapshot.verified", false));
         };
         assertThat(host.expect(1, MIGRATE)).contains("not verified");
         assertThat(host.get(CLUSTER).exists()).isFalse();
@@ -474,8 +474,7 @@ class MigrateCommandTest {
 
     private void removeRestoreFrom() {
         host.objects.computeIfPresent(
-                CLUSTER,
-                (key, cluster) -> cluster.with("spec", cluster.at("spec").without("restoreFrom")));
+                CLUSTER, (_, cluster) -> cluster.with("spec", cluster.at("spec").without("restoreFrom")));
     }
 
     private void writeOnceThereIs(String key) {

@@ -48,7 +48,7 @@ public record OperatorImage(String given, String namespace, String pod) {
                     Stream.of(CONTAINER, marked)
                             .flatMap(name -> containers.stream().filter(any -> name.equals(any.getName())))
                             .findFirst()
-                            .or(() -> containers.stream().findFirst().filter(only -> containers.size() == 1))
+                            .or(() -> containers.stream().findFirst().filter(_ -> containers.size() == 1))
                             .map(V1Container::getImage)
                             .orElse(""));
         }
@@ -73,7 +73,7 @@ public record OperatorImage(String given, String namespace, String pod) {
 
     /** Adds the operator's own pod to what a controller watches, if the image is to be read there. */
     public <S, T> Controller<S, T> watchedBy(Controller<S, T> controller) {
-        return isInPod() ? controller.watches(selection(), (resource, running) -> isOwn(running)) : controller;
+        return isInPod() ? controller.watches(selection(), (_, running) -> isOwn(running)) : controller;
     }
 
     /** The operator's own pod. */

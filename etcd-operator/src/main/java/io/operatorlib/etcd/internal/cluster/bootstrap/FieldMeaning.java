@@ -134,7 +134,7 @@ final class FieldMeaning {
         try {
             BigDecimal number = Quantity.fromString(quantity).getNumber();
             return number.stripTrailingZeros().toPlainString();
-        } catch (QuantityFormatException e) {
+        } catch (QuantityFormatException _) {
             return quantity;
         }
     }

@@ -16,7 +16,7 @@ public final class StorageSizes {
     public static BigDecimal bytes(String quantity) {
         try {
             return Quantity.fromString(quantity).getNumber();
-        } catch (QuantityFormatException e) {
+        } catch (QuantityFormatException _) {
             return BigDecimal.ZERO;
         }
     }

@@ -81,7 +81,7 @@ public final class Alarms {
      * @return how many there were
      */
     public static int clear(Channel channel, Duration atMost) {
-        return clear(channel, atMost, alarm -> true);
+        return clear(channel, atMost, _ -> true);
     }
 
     /** As {@link #clear(Channel, Duration)}, for the alarms NOSPACE only. */
@@ -102,7 +102,7 @@ public final class Alarms {
                 .toList();
         for (var alarm : alarms) {
             // the number rather than the constant, which this client lacks for CORRUPT
-            var unused = stub.alarm(AlarmRequest.newBuilder()
+            var _ = stub.alarm(AlarmRequest.newBuilder()
                     .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                     .setMemberID(alarm.getMemberID())
                     .setAlarmValue(alarm.getAlarmValue())

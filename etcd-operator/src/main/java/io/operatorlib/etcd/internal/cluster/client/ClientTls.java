@@ -51,7 +51,7 @@ final class ClientTls {
         var trust = (X509TrustManager) Certificate.trustManagers(credentials.authorities())[0];
         client.connectionSpecs(List.of(ALL_SUITES))
                 .sslSocketFactory(own.clientContext(credentials.authorities()).getSocketFactory(), trust)
-                .hostnameVerifier((address, session) -> isFor(host, session));
+                .hostnameVerifier((_, session) -> isFor(host, session));
     }
 
     /** Tells whether the certificate of the other side is valid for a host. Its authority has been checked before. */
@@ -59,7 +59,7 @@ final class ClientTls {
         try {
             return session.getPeerCertificates()[0] instanceof X509Certificate certificate
                     && CertificateNames.cover(Certificate.names(certificate), host);
-        } catch (SSLPeerUnverifiedException e) {
+        } catch (SSLPeerUnverifiedException _) {
             return false;
         }
     }

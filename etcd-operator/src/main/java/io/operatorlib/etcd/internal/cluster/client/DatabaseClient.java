@@ -45,7 +45,7 @@ public final class DatabaseClient {
     private static Optional<StatusResponse> answer(Future<StatusResponse> future) {
         try {
             return Optional.of(future.get()); // the call has a deadline
-        } catch (ExecutionException e) {
+        } catch (ExecutionException _) {
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -56,7 +56,7 @@ public final class DatabaseClient {
     /** See {@link Etcd#defragment}. */
     public static void defragment(Channel member, Duration atMost) {
         try {
-            var unused = MaintenanceGrpc.newBlockingStub(member)
+            var _ = MaintenanceGrpc.newBlockingStub(member)
                     .withDeadlineAfter(atMost)
                     .defragment(DefragmentRequest.getDefaultInstance());
         } catch (StatusRuntimeException e) {
@@ -74,7 +74,7 @@ public final class DatabaseClient {
     public static void compact(Channel ask, long revision, Duration atMost) {
         var keys = KVGrpc.newBlockingStub(ask).withDeadlineAfter(atMost);
         try {
-            var unused = keys.compact(CompactionRequest.newBuilder()
+            var _ = keys.compact(CompactionRequest.newBuilder()
                     .setRevision(revision)
                     .setPhysical(true)
                     .build());
@@ -93,7 +93,7 @@ public final class DatabaseClient {
     /** Tells whether the revision before this one can no longer be read. */
     private static boolean isCompacted(Channel ask, long revision, Duration atMost) {
         try {
-            var unused = KVGrpc.newBlockingStub(ask)
+            var _ = KVGrpc.newBlockingStub(ask)
                     .withDeadlineAfter(atMost)
                     .range(RangeRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8("\0"))

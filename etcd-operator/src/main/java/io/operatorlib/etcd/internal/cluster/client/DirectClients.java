@@ -18,7 +18,7 @@ public final class DirectClients {
 
     /** Begins a gRPC channel. */
     public static ManagedChannelBuilder<?> newChannel(String host, int port, ChannelCredentials credentials) {
-        return Grpc.newChannelBuilderForAddress(host, port, credentials).proxyDetector(any -> null);
+        return Grpc.newChannelBuilderForAddress(host, port, credentials).proxyDetector(_ -> null);
     }
 
     /** An HTTP client without TLS. */

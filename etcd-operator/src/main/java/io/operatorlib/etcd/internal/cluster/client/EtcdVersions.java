@@ -132,7 +132,7 @@ public final class EtcdVersions {
                                 .addLengthDelimited(ByteString.copyFromUtf8(version))
                                 .build())
                 .build();
-        var unused = ClientCalls.blockingUnaryCall(
+        var _ = ClientCalls.blockingUnaryCall(
                 channel,
                 DOWNGRADE,
                 CallOptions.DEFAULT.withDeadlineAfter(atMost.toMillis(), TimeUnit.MILLISECONDS),

@@ -44,7 +44,7 @@ public record IntegrityClient(Channel channel, Duration readDeadline) implements
         for (var alarm : EtcdErrors.call(() -> stub.alarm(AlarmRequest.getDefaultInstance()))
                 .getAlarmsList()) {
             if (alarm.getAlarmValue() == CORRUPT) {
-                var unused = EtcdErrors.call(() -> stub.alarm(AlarmRequest.newBuilder()
+                var _ = EtcdErrors.call(() -> stub.alarm(AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                         .setMemberID(alarm.getMemberID())
                         .setAlarmValue(CORRUPT)

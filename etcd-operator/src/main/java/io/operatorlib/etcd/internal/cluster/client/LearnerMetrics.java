@@ -31,7 +31,7 @@ public final class LearnerMetrics {
                     .setVersion(find(VERSION, metrics))
                     .setRaftIndex((long) Double.parseDouble(find(INDEX, metrics)));
             return new Answer(null, status.build(), "", List.of());
-        } catch (EtcdException e) {
+        } catch (EtcdException _) {
             return Answer.none("its metrics cannot be read at its client port");
         }
     }

@@ -77,7 +77,7 @@ public record RefusedEdits(Observed<ClusterSpec, ?> seen, BootstrapRecord record
 
     private Set<String> readList(String annotation) {
         return BootstrapRecord.find(seen)
-                .filter(any -> record.rollouts().refusedGeneration().isPresent()) // a restore removes only that
+                .filter(_ -> record.rollouts().refusedGeneration().isPresent()) // a restore removes only that
                 .map(map ->
                         split(Ownership.meta(map.getMetadata()).annotations().getOrDefault(annotation, "")))
                 .orElse(Set.of());

@@ -49,7 +49,7 @@ public record LostMembers(MemberInventory inventory, BootstrapRecord record, Mem
         }
         return pod.health().nodeAway()
                 ? Optional.of(pod.changedAt().plus(limit))
-                : deadline(pod).filter(any -> runsElsewhere(member, members));
+                : deadline(pod).filter(_ -> runsElsewhere(member, members));
     }
 
     private boolean isLost(Member member, List<Member> members) {

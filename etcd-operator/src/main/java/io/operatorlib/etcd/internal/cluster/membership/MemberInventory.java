@@ -245,7 +245,7 @@ public record MemberInventory(
                 ? Optional.empty()
                 : MemberVolume.capacity(claim)
                         .filter(capacity -> StorageSizes.isLess(capacity, declared.size()))
-                        .flatMap(any -> MemberVolume.remountAt(claim, pod));
+                        .flatMap(_ -> MemberVolume.remountAt(claim, pod));
     }
 
     /** The next time at which a terminating pod counts as gone; empty if there is none. */

@@ -64,8 +64,8 @@ public final class Placement {
 
     private static Map<String, List<PodView>> grouped(List<PodView> pods, Function<PodView, String> place) {
         var groups = new TreeMap<String, List<PodView>>();
-        pods.forEach(pod -> groups.computeIfAbsent(place.apply(pod), any -> new ArrayList<>())
-                .add(pod));
+        pods.forEach(pod ->
+                groups.computeIfAbsent(place.apply(pod), _ -> new ArrayList<>()).add(pod));
         groups.remove("");
         return groups;
     }

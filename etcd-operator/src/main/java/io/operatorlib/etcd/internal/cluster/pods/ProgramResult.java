@@ -98,7 +98,7 @@ public sealed interface ProgramResult {
         Line line;
         try {
             line = GSON.fromJson(text, Line.class);
-        } catch (JsonParseException e) {
+        } catch (JsonParseException _) {
             return Optional.empty();
         }
         if (line.key() != null) {
@@ -131,7 +131,7 @@ public sealed interface ProgramResult {
     private static @Nullable Instant time(@Nullable String text) {
         try {
             return text == null ? null : Instant.parse(text);
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return null;
         }
     }

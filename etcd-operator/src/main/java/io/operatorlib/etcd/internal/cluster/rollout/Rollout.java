@@ -222,7 +222,7 @@ public final class Rollout {
         }
         var fields = new TreeSet<String>();
         voters.forEach(unit -> fields.addAll(unit.template().differingFields(template)));
-        target.peerUrls().ifPresent(any -> fields.add("tls"));
+        target.peerUrls().ifPresent(_ -> fields.add("tls"));
         return fields.isEmpty() ? "pods" : String.join(",", fields);
     }
 

@@ -60,7 +60,7 @@ public record StorageFit(List<MemberTemplate> templates, OptionalLong databaseBy
     public RolloutTarget check(RolloutTarget target) {
         long quota = target.template().quota();
         return findHigherQuota(target)
-                .filter(any -> databaseBytes.orElse(0) >= quota)
+                .filter(_ -> databaseBytes.orElse(0) >= quota)
                 .map(present -> RolloutTarget.refused(
                         present,
                         "spec.options.quotaBackendBytes is " + quota / MIB

@@ -80,7 +80,7 @@ record TlsTransition(@Nullable MemberTls declared, Collection<MemberTemplate> te
      */
     private RolloutTarget changeTls(RolloutTarget target, MemberTls tls, Optional<PeerUrls> urls) {
         boolean ready = !peerUrls.isEmpty() && templates.stream().allMatch(template -> listensForBoth(template.tls()));
-        return retarget(target, tls.changing(), urls.filter(any -> ready));
+        return retarget(target, tls.changing(), urls.filter(_ -> ready));
     }
 
     private static RolloutTarget retarget(RolloutTarget target, MemberTls tls, Optional<PeerUrls> urls) {

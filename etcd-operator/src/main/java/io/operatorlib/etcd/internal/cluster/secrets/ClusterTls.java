@@ -110,7 +110,7 @@ public record ClusterTls(Optional<String> trust, List<String> problems) {
                 .map(ExternalState.Cause::type)
                 .filter(type ->
                         type == ExternalState.Cause.Type.TIMEOUT || type == ExternalState.Cause.Type.REQUEST_FAILED)
-                .map(any -> "the Secrets of the cluster could not be read, and are read again: " + unknown.reason());
+                .map(_ -> "the Secrets of the cluster could not be read, and are read again: " + unknown.reason());
     }
 
     /** Tells whether the source of an external state has not asked etcd, because the Secrets were pending. */
@@ -159,7 +159,7 @@ public record ClusterTls(Optional<String> trust, List<String> problems) {
                     named.password());
         }
         return IssuedSecret.find(seen, SecretNames.client(seen.meta().name()))
-                .filter(client -> source.equals(TlsCopies.ISSUED))
+                .filter(_ -> source.equals(TlsCopies.ISSUED))
                 .map(client -> new Credentials(
                         client.authorities(),
                         client.certificate().chain(),

@@ -171,7 +171,7 @@ public record NamedSecrets(
             }
             // the problems of former Secrets must not stop the change to working ones
             mounted.forEach(former -> supplied.computeIfAbsent(
-                    TlsCopies.sourceOf(former), any -> new Reader(secrets, now, cluster).readCertificates(former)));
+                    TlsCopies.sourceOf(former), _ -> new Reader(secrets, now, cluster).readCertificates(former)));
             if (used != null && !stored.copies().containsKey(TlsCopies.sourceOf(used))) {
                 var own = data(used.client());
                 servers = IssuedSecret.text(own, used.clientFiles().authorities());

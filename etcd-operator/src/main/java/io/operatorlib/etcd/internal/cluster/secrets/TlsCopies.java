@@ -91,7 +91,7 @@ public record TlsCopies(
     static TlsCopies parse(Map<String, String> files) {
         try {
             return Objects.requireNonNullElse(GSON.fromJson(files.getOrDefault(STATE, ""), TlsCopies.class), NONE);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return NONE; // a damaged Secret is written again, from the originals
         }
     }

@@ -48,8 +48,7 @@ public final class TokenKey {
     /** Why no member of this spec should be created yet; empty if one can be. */
     public static Optional<String> findWait(Observed<ClusterSpec, ?> seen) {
         return Optional.of("the key for signed tokens is being created")
-                .filter(any ->
-                        seen.spec().signsTokens() && findFingerprint(seen).isEmpty());
+                .filter(_ -> seen.spec().signsTokens() && findFingerprint(seen).isEmpty());
     }
 
     /**

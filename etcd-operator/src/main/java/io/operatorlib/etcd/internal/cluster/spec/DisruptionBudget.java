@@ -31,7 +31,7 @@ public record DisruptionBudget(
     public static int minAvailable(ClusterSpec spec, int voters) {
         int quorum = voters / 2 + 1;
         return declared(spec)
-                .filter(any -> problem(spec).isEmpty())
+                .filter(_ -> problem(spec).isEmpty())
                 .map(evicted -> Math.max(voters - evicted, voters <= SMALL && size(spec) <= SMALL ? 0 : quorum))
                 .orElse(quorum);
     }
@@ -53,7 +53,7 @@ public record DisruptionBudget(
 
     private static Optional<Integer> declared(ClusterSpec spec) {
         return Optional.ofNullable(spec.disruptionBudget())
-                .filter(any -> isEnabled(spec))
+                .filter(_ -> isEnabled(spec))
                 .map(DisruptionBudget::maxUnavailable);
     }
 }

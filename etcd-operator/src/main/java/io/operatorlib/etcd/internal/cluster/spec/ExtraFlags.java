@@ -124,7 +124,7 @@ public record ExtraFlags(@Nullable Map<String, String> flags, int minor) {
         if (name.equals(FEATURE_GATES)) {
             return Optional.of("must be feature gates of etcd 3." + minor + ", such as InitialCorruptCheck=true,"
                             + "CompactHashCheck=true")
-                    .filter(any -> !gates(value).equals(value));
+                    .filter(_ -> !gates(value).equals(value));
         }
         var words = WORDS.get(name);
         return (words == null || words.contains(value)
@@ -172,7 +172,7 @@ public record ExtraFlags(@Nullable Map<String, String> flags, int minor) {
             KnownFlags.in(minor, name)
                     .map(KnownFlags.Flag::name)
                     .or(() -> Optional.of(name).filter(this::isNew))
-                    .filter(any -> !value.isEmpty())
+                    .filter(_ -> !value.isEmpty())
                     .ifPresent(spelling -> arguments.add("--" + spelling + "=" + value.replace("$", "$$")));
         });
         return arguments.stream().sorted().toList();

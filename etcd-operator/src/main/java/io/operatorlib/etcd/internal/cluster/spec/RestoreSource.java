@@ -119,8 +119,8 @@ public record RestoreSource(
     public static Optional<String> versionProblem(String version) {
         return EtcdRelease.parse(version)
                 .filter(release -> release.compareTo(OLDEST) < 0)
-                .map(release -> "spec.version is " + version + ", which cannot restore snapshots: choose 3."
-                        + OLDEST.minor() + "." + OLDEST.patch() + " or later");
+                .map(_ -> "spec.version is " + version + ", which cannot restore snapshots: choose 3." + OLDEST.minor()
+                        + "." + OLDEST.patch() + " or later");
     }
 
     /**
@@ -192,7 +192,7 @@ public record RestoreSource(
                                         .replace(' ', 'T'))
                                 .toInstant()
                                 .toString());
-            } catch (DateTimeException e) {
+            } catch (DateTimeException _) {
                 return Optional.empty();
             }
         }

@@ -132,7 +132,7 @@ public final class Bootstrap {
         return Optional.of(
                         "spec.restoreFrom needs spec.tls.clients, because the restored data has clients already: set it to"
                                 + " Required if they use TLS, or to Disabled if they connect in plain text")
-                .filter(any -> seen.spec().restoreFrom() != null
+                .filter(_ -> seen.spec().restoreFrom() != null
                         && !seen.spec().statesTls()
                         && !seen.spec().hasLegacyDefaults());
     }

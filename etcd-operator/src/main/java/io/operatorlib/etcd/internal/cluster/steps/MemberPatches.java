@@ -63,7 +63,7 @@ final class MemberPatches {
         // if the record is lost before the member serves, nothing else tells to which version a correction may go
         Optional.ofNullable(
                         Ownership.meta(view.map().getMetadata()).annotations().get(BootstrapRecord.CLUSTER_VERSION))
-                .filter(any -> !proven)
+                .filter(_ -> !proven)
                 .ifPresent(version -> annotations.put(BootstrapRecord.CLUSTER_VERSION, version));
         return Plan.<ClusterStatus>withoutStatus()
                 .patch(

@@ -55,7 +55,7 @@ record Outage(MemberInventory inventory, List<String> voters, Set<String> answer
         // a pod that waits for a node says nothing against a member that has been waiting for a quorum
         return Optional.ofNullable(pod.health().readyChangedAt())
                 .or(() -> Optional.of(pod.madeAt())
-                        .filter(any -> answering.isEmpty() && !pod.phase().equals("Running")));
+                        .filter(_ -> answering.isEmpty() && !pod.phase().equals("Running")));
     }
 
     boolean isLong() {

@@ -175,8 +175,8 @@ public final class ServingCluster {
     private Optional<Rollout.Wait> findBrokenSuccessor(Member learner) {
         return view.pod(learner.name())
                 .trouble()
-                .filter(any -> view.voters().size() >= view.size())
-                .map(any -> new Rollout.Wait(
+                .filter(_ -> view.voters().size() >= view.size())
+                .map(_ -> new Rollout.Wait(
                         Reason.POD_NOT_RUNNING, learner.name() + " gets no vote before its pod runs", false));
     }
 

@@ -159,7 +159,7 @@ public final class UnreachableCluster {
         if (record.hibernating() && trouble.isEmpty() && !view.failedWith(EtcdException.Reason.AUTHENTICATION)) {
             return Report.waiting(Reason.WAKING, "resuming: pods start on the volumes that were kept");
         }
-        var unread = ClusterTls.whyUnread(seen).filter(any -> record.hasFormed());
+        var unread = ClusterTls.whyUnread(seen).filter(_ -> record.hasFormed());
         if (unread.isPresent()) {
             return Report.waiting(Reason.NOT_OBSERVED, unread.get());
         }

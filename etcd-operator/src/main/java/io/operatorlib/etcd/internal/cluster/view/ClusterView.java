@@ -386,7 +386,7 @@ public final class ClusterView {
                 .pods()
                 .values()
                 .forEach(pod -> pod.findObstacle(now())
-                        .ifPresent(why -> names.computeIfAbsent(why, any -> new ArrayList<>())
+                        .ifPresent(why -> names.computeIfAbsent(why, _ -> new ArrayList<>())
                                 .add(pod.name())));
         return names.entrySet().stream()
                 .map(group -> String.join(", ", group.getValue()) + ": " + group.getKey())

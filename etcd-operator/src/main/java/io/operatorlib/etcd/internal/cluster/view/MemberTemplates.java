@@ -105,7 +105,7 @@ final class MemberTemplates {
                                 .toList(),
                         target,
                         record.rollouts().minor())
-                .moving(requested.replaced().filter(any -> grows).orElse(""))
+                .moving(requested.replaced().filter(_ -> grows).orElse(""))
                 .vacating(terminatingClaims.members());
     }
 
@@ -141,7 +141,7 @@ final class MemberTemplates {
                         || pod.filter(known -> requested.restarted().contains(known.uid())
                                         || (template.signsTokens() && TokenKey.hasChangedFor(seen, known.annotations()))
                                         || isExposed(known, template))
-                                .filter(any -> persistent || grows)
+                                .filter(_ -> persistent || grows)
                                 .isPresent());
     }
 

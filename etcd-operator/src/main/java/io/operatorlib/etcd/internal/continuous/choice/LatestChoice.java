@@ -111,13 +111,13 @@ final class LatestChoice {
     }
 
     private static Point findLast(StoredChanges among, StateRequest request) {
-        return new PointChoice(among, request.own(), (segment, each) -> {}).chooseLatest(/* named= */ false);
+        return new PointChoice(among, request.own(), (_, _) -> {}).chooseLatest(/* named= */ false);
     }
 
     private static Optional<Point> tryToFindLast(StoredChanges owned, StateRequest request) {
         try {
             return Optional.of(findLast(owned, request));
-        } catch (SnapshotException e) {
+        } catch (SnapshotException _) {
             return Optional.empty(); // another backup may close the gap; if not, the whole path is refused
         }
     }

@@ -230,7 +230,7 @@ record PointChoice(StoredChanges stored, List<String> own, BiConsumer<Segment, C
         return periods.stream()
                 .takeWhile(period ->
                         period.from() == null || Instant.parse(period.from()).isBefore(time))
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .filter(last -> last.from() == null)
                 .map(last -> ". The times of " + last.describe() + " are unknown, but they can be restored by number")
                 .orElse("");

@@ -39,10 +39,10 @@ public final class Rebuild {
         var request = new StateRequest(
                 state, Optional.ofNullable(source.snapshot()), Optional.empty(), List.of(), false, false);
         try {
-            return RestoreChoice.of(listNext(continuous), request, (segment, each) -> {})
+            return RestoreChoice.of(listNext(continuous), request, (_, _) -> {})
                     .filter(choice -> choice.revision() == NEXT_REVISION + (continuous ? 1 : 0))
                     .isPresent();
-        } catch (SnapshotException refusal) {
+        } catch (SnapshotException _) {
             return false;
         }
     }

@@ -76,7 +76,7 @@ final class SnapshotChoice {
                         unreadable.cause());
             }
         }
-        return readable.map(any -> new SnapshotChoice(listing.snapshots()));
+        return readable.map(_ -> new SnapshotChoice(listing.snapshots()));
     }
 
     /** Leaves out the snapshots of other owners. Fails if there are only such. */
@@ -152,7 +152,7 @@ final class SnapshotChoice {
         var first = snapshots.stream()
                 .map(Snapshot::manifest)
                 .filter(manifest -> manifest.clusterId().equals(last.clusterId()))
-                .reduce(last, (later, earlier) -> earlier);
+                .reduce(last, (_, earlier) -> earlier);
         var restoredAt = Revisions.timeOf(first.revision()).orElseGet(first::time);
         return older.manifest().time().isBefore(restoredAt);
     }

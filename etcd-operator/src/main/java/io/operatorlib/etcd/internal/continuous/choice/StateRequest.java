@@ -62,7 +62,7 @@ public record StateRequest(
                     text.matches("[0-9]{1,18}")
                             ? new AtRevision(Long.parseLong(text))
                             : new AtTime(OffsetDateTime.parse(text).toInstant()));
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return Optional.empty();
         }
     }

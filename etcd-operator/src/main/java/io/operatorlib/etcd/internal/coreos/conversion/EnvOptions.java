@@ -61,7 +61,7 @@ public final class EnvOptions {
     private static String number(String quantity) {
         try {
             return Quantity.fromString(quantity).getNumber().toBigInteger().toString();
-        } catch (QuantityFormatException e) {
+        } catch (QuantityFormatException _) {
             return quantity;
         }
     }

@@ -87,7 +87,7 @@ final class ArbiterTest {
             var arbiter = decide(Contribution.of(other).with(urgent));
             assertThat(arbiter.granted()).startsWith(urgent);
             assertThat(arbiter.findCause(other))
-                    .isEqualTo(urgent.report().filter(any -> !harmless.contains(first) && !harmless.contains(second)));
+                    .isEqualTo(urgent.report().filter(_ -> !harmless.contains(first) && !harmless.contains(second)));
         }
     }
 

@@ -35,7 +35,7 @@ class DirectClientsTest {
                     new Etcd.Endpoint("http://db-1.db.default.svc:2380", "http://127.0.0.1:" + member.getLocalPort());
             member.setSoTimeout((int) PATIENCE.toMillis());
 
-            var unused = ((ManagedChannel) channels.of(new Target(endpoint, Credentials.NONE))).getState(true);
+            var _ = ((ManagedChannel) channels.of(new Target(endpoint, Credentials.NONE))).getState(true);
             member.accept().close();
 
             assertThat(questions.about(member.getLocalPort())).isEmpty();

@@ -147,7 +147,7 @@ final class RolloutTest {
                         seen.merge(step.getClass().getSimpleName(), 1, Integer::sum);
                         check(units, persistent, minor, step);
                     } else {
-                        rollout.findReplacement(any -> true).ifPresent(step -> {
+                        rollout.findReplacement(_ -> true).ifPresent(step -> {
                             seen.merge("repair by " + step.getClass().getSimpleName(), 1, Integer::sum);
                             checkRepair(units, step);
                         });

@@ -149,7 +149,7 @@ final class Judge {
         var now = testbed.elapsed();
         if (!holds || findings.containsKey(what)) {
             doubts.remove(what);
-        } else if (now.minus(doubts.computeIfAbsent(what, any -> now)).compareTo(atMost) > 0) {
+        } else if (now.minus(doubts.computeIfAbsent(what, _ -> now)).compareTo(atMost) > 0) {
             report(what);
         }
     }
@@ -161,7 +161,7 @@ final class Judge {
     void report(String what, String... details) {
         findings.computeIfAbsent(
                 what,
-                any -> new Finding(
+                _ -> new Finding(
                         played,
                         what + " (" + Json.text(Sight.condition(sight.cluster(), "Ready"), "reason") + ")",
                         Stream.concat(Stream.of(details), scene().stream()).toList()));

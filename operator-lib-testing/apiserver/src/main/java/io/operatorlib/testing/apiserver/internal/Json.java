@@ -54,7 +54,7 @@ public final class Json {
                 throw new MalformedException("invalid character after top-level value");
             }
             return new Parsed(value, duplicates);
-        } catch (EOFException e) {
+        } catch (EOFException _) {
             throw new MalformedException("unexpected end of JSON input");
         } catch (MalformedJsonException | NumberFormatException | IllegalStateException e) {
             throw new MalformedException(String.valueOf(e.getMessage()).split("\n")[0]);

@@ -88,7 +88,7 @@ public final class CrashTest {
             return fail(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return fail("cannot write to " + options.report + "; choose another folder with --report: " + e);
-        } catch (CancellationException | InterruptedException e) {
+        } catch (CancellationException | InterruptedException _) {
             err.println("Interrupted.");
             return INTERRUPTED;
         }

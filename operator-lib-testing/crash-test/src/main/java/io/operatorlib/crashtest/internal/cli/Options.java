@@ -266,13 +266,13 @@ final class Options {
                             .toList()));
         }
         // a setting of the wrong type stays as it is, for the reader to refuse
-        if (all.asMap().computeIfAbsent("hostPorts", key -> new JsonArray()) instanceof JsonArray list) {
+        if (all.asMap().computeIfAbsent("hostPorts", _ -> new JsonArray()) instanceof JsonArray list) {
             hostPorts.forEach(list::add);
         }
-        if (all.asMap().computeIfAbsent("ignore", key -> new JsonArray()) instanceof JsonArray list) {
+        if (all.asMap().computeIfAbsent("ignore", _ -> new JsonArray()) instanceof JsonArray list) {
             ignore.forEach(list::add);
         }
-        if (all.asMap().computeIfAbsent("env", key -> new JsonObject()) instanceof JsonObject map) {
+        if (all.asMap().computeIfAbsent("env", _ -> new JsonObject()) instanceof JsonObject map) {
             env.forEach(map::addProperty);
         }
         return all;

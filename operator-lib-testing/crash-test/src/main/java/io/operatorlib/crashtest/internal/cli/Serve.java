@@ -88,7 +88,7 @@ final class Serve {
             while (!cancelled.getAsBoolean()) {
                 scheduler.sleep(POLL);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         if (kubeconfig != null) {

@@ -382,7 +382,7 @@ public final class ClusterClient {
             }
             try {
                 Thread.sleep(THROTTLED_PAUSE.toMillis());
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new CancellationException();
             }

@@ -55,7 +55,7 @@ public final class StepPlayer {
                 case READY_POD -> keepUnready(step, false);
                 case DELETE_CHILD -> {
                     KindRef kind = kind(step.target());
-                    for (JsonObject child : targets(step, any -> Optional.empty())) {
+                    for (JsonObject child : targets(step, _ -> Optional.empty())) {
                         client.sendIfFound(ApiRequest.of(Method.DELETE, kind.path(Json.key(child)))
                                 .with("propagationPolicy", "Background"));
                     }
@@ -88,7 +88,7 @@ public final class StepPlayer {
         }
         try {
             return Optional.of(known(target).isEmpty() ? List.of() : matching(target, list(kind(target))));
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return Optional.empty();
         }
     }

@@ -98,7 +98,7 @@ public final class Account {
         JsonObject object;
         try {
             object = cluster.sendWithRetries(call.request().with("dryRun", "All"));
-        } catch (ApiException e) {
+        } catch (ApiException _) {
             return; // refused for another reason, such as a namespace that is being deleted
         }
         boolean binding = object.has("roleRef");

@@ -138,7 +138,7 @@ public final class WebhookReadiness {
         }
         try {
             pod.connect(endpoint.port()).close();
-        } catch (IOException refused) {
+        } catch (IOException _) {
             return Optional.of("does not answer: nothing listens on port " + endpoint.port());
         }
         everListened = true;

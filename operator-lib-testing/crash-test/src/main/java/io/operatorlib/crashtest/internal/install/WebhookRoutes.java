@@ -67,7 +67,7 @@ public final class WebhookRoutes implements Closeable {
     synchronized int localPort(int operatorPort) throws IOException {
         Relay relay = relays.get(operatorPort);
         if (relay == null) {
-            relay = parts.register(new Relay(Relay.loopback(0), caller -> pod.connect(operatorPort)));
+            relay = parts.register(new Relay(Relay.loopback(0), _ -> pod.connect(operatorPort)));
             relays.put(operatorPort, relay);
         }
         return relay.port();

@@ -59,7 +59,7 @@ public final class Relay implements Closeable {
         var relays = new ArrayList<Relay>();
         for (String port : ports) {
             relays.add(new Relay(
-                    loopback(Integer.parseInt(port)), client -> SocketChannel.open(UnixDomainSocketAddress.of(port))));
+                    loopback(Integer.parseInt(port)), _ -> SocketChannel.open(UnixDomainSocketAddress.of(port))));
         }
         relays.add(new Relay(UnixDomainSocketAddress.of(INWARD), client -> {
             var server = SocketChannel.open(loopback(read(client, Integer.BYTES).getInt()));
@@ -99,7 +99,7 @@ public final class Relay implements Closeable {
                 SocketChannel client = listener.accept();
                 fork(() -> join(client, target));
             }
-        } catch (IOException closed) {
+        } catch (IOException _) {
             // the run has ended
         }
     }
@@ -109,7 +109,7 @@ public final class Relay implements Closeable {
                 SocketChannel server = target.open(client)) {
             fork(() -> copy(client, server));
             copy(server, client);
-        } catch (IOException refused) {
+        } catch (IOException _) {
             // the client sees its connection end
         }
     }
@@ -127,7 +127,7 @@ public final class Relay implements Closeable {
                     to.write(buffer);
                 }
             }
-        } catch (IOException broken) {
+        } catch (IOException _) {
             // the other side sees its connection end
         }
     }

@@ -82,7 +82,7 @@ public final class RootFolder {
                 Files.createSymbolicLink(temporary.resolve(name), locate(TMP.resolve(name)));
             }
             return temporary;
-        } catch (UnsupportedOperationException | FileSystemException noLinks) {
+        } catch (UnsupportedOperationException | FileSystemException _) {
             return locate(TMP);
         }
     }
@@ -91,7 +91,7 @@ public final class RootFolder {
     public static Path resolved(Path absolute) {
         try {
             return absolute.toRealPath();
-        } catch (IOException missing) {
+        } catch (IOException _) {
             return resolved(Objects.requireNonNull(absolute.getParent())).resolve(absolute.getFileName());
         }
     }
@@ -157,7 +157,7 @@ public final class RootFolder {
                                 folder.resolve(name),
                                 Files.isSymbolicLink(entry) ? Files.readSymbolicLink(entry) : onHost(entry));
                     }
-                } catch (FileAlreadyExistsException | NoSuchFileException | InvalidPathException e) {
+                } catch (FileAlreadyExistsException | NoSuchFileException | InvalidPathException _) {
                     // the name belongs to a mount, was deleted meanwhile, or does not fit the locale
                 }
             }

@@ -52,8 +52,7 @@ public final class Sandbox implements Closeable {
         try {
             for (var port : ports.entrySet()) {
                 parts.register(new Relay(
-                        socket(port.getKey().toString()),
-                        client -> SocketChannel.open(Relay.loopback(port.getValue()))));
+                        socket(port.getKey().toString()), _ -> SocketChannel.open(Relay.loopback(port.getValue()))));
             }
             awaitHolder();
         } catch (IOException e) {

@@ -33,7 +33,7 @@ final class Shutdown implements AutoCloseable {
         closed.countDown();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             // the JVM is already shutting down
         }
     }

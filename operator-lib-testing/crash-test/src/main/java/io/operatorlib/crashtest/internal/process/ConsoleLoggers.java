@@ -41,7 +41,7 @@ final class ConsoleLoggers {
                 if (call(handler, "getHandlers") instanceof Handler[] nested) {
                     filter(nested, taken);
                 }
-            } catch (ReflectiveOperationException e) {
+            } catch (ReflectiveOperationException _) {
                 // only JBoss nests handlers
             }
         }
@@ -67,7 +67,7 @@ final class ConsoleLoggers {
                     changes.add(() -> set.invoke(manager, own));
                 }
             }
-        } catch (ReflectiveOperationException | LinkageError e) {
+        } catch (ReflectiveOperationException | LinkageError _) {
             // Log4j is absent, or of a version that then keeps printing to the console
         }
     }
@@ -80,7 +80,7 @@ final class ConsoleLoggers {
         while (!changes.isEmpty()) {
             try {
                 changes.remove(changes.size() - 1).run();
-            } catch (ReflectiveOperationException e) {
+            } catch (ReflectiveOperationException _) {
                 // a wrapper that stays passes everything on
             }
         }

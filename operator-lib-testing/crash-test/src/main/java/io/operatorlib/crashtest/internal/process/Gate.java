@@ -52,7 +52,7 @@ final class Gate implements Closeable {
         for (SocketChannel connection : connections) {
             try {
                 connection.close();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // a channel is closed even then
             }
         }

@@ -163,7 +163,7 @@ public final class JvmOperator implements RunningOperator {
             }
             kill();
             awaitStop();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -235,7 +235,7 @@ public final class JvmOperator implements RunningOperator {
                 return fixture;
             }
             return type.cast(Proxy.newProxyInstance(
-                    type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                         if (dead && method.getDeclaringClass() != Object.class) {
                             throw new IllegalStateException("crash-test has killed this operator");
                         }

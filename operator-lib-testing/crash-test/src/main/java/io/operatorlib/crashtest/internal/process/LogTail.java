@@ -19,7 +19,7 @@ final class LogTail {
         keep(line + "\n");
         try {
             whole.write((line + "\n").getBytes(Charset.defaultCharset()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the report still has the line
         }
     }

@@ -183,7 +183,7 @@ public final class OperatorPod implements Closeable {
     public void refresh() throws IOException {
         try {
             mountVolumes();
-        } catch (ContainerException deleted) {
+        } catch (ContainerException _) {
             // a kubelet also keeps the last content
         }
     }
@@ -226,7 +226,7 @@ public final class OperatorPod implements Closeable {
                 throw lacking(e);
             }
             variables.keySet().removeAll(Set.of("PATH", "JAVA_HOME")); // these describe the image
-            variables.replaceAll((key, value) -> located(value));
+            variables.replaceAll((_, value) -> located(value));
         }
         if (sandbox != null) {
             variables.put("KUBERNETES_SERVICE_HOST", ADDRESS);

@@ -103,7 +103,7 @@ final class ProcessTree {
                 Files.writeString(group, Integer.toString(stat.nice()), StandardOpenOption.WRITE);
             }
             return true;
-        } catch (IOException tooSoon) {
+        } catch (IOException _) {
             return false; // without privileges, Linux accepts ten changes a second
         }
     }
@@ -127,7 +127,7 @@ final class ProcessTree {
 
     /** Reads only the processes that were not there at the last call. */
     private void searchAmongNew() {
-        String[] names = PROC.toFile().list((folder, name) -> Character.isDigit(name.charAt(0)));
+        String[] names = PROC.toFile().list((_, name) -> Character.isDigit(name.charAt(0)));
         if (names == null) {
             search();
             return;
@@ -161,7 +161,7 @@ final class ProcessTree {
         try (Stream<Path> threads = Files.list(PROC.resolve(process.pid() + "/task"))) {
             return threads.map(thread -> Stat.of(thread).state())
                     .anyMatch(state -> state.equals("R") || state.equals("D"));
-        } catch (IOException | UncheckedIOException exited) {
+        } catch (IOException | UncheckedIOException _) {
             return false;
         }
     }
@@ -176,7 +176,7 @@ final class ProcessTree {
                 return fields.length < 18
                         ? new Stat("", "", "", 0)
                         : new Stat(fields[0], fields[1], fields[3], Integer.parseInt(fields[16]));
-            } catch (IOException exited) {
+            } catch (IOException _) {
                 return new Stat("", "", "", 0);
             }
         }

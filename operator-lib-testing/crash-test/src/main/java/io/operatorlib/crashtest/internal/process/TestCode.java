@@ -55,7 +55,7 @@ public final class TestCode implements JavaCode.Context, Closeable {
     }
 
     void addFixture(Callable<?> factory) throws InterruptedException {
-        Object fixture = require("creating a fixture", any -> factory.call());
+        Object fixture = require("creating a fixture", _ -> factory.call());
         fixtures.add(fixture);
         if (fixture instanceof AutoCloseable closeable) {
             closeables.<Closeable>register(() -> closeFixture(closeable));
@@ -134,11 +134,11 @@ public final class TestCode implements JavaCode.Context, Closeable {
 
     private void closeFixture(AutoCloseable fixture) {
         try {
-            require("closing the fixture " + fixture.getClass().getName(), any -> {
+            require("closing the fixture " + fixture.getClass().getName(), _ -> {
                 fixture.close();
                 return fixture;
             });
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

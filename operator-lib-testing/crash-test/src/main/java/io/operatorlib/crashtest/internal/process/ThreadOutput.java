@@ -147,7 +147,7 @@ public final class ThreadOutput implements AutoCloseable {
             try {
                 route.destination().write(bytes, offset, length);
                 return !route.owner().echo;
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return false;
             }
         }

@@ -28,7 +28,7 @@ final class UserThread<T> {
     T await(Duration limit) throws ExecutionException, TimeoutException, InterruptedException {
         try {
             return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw new TimeoutException(stack());
         } finally {
             if (!task.isDone()) {

@@ -128,7 +128,7 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
     /** The known findings that may have been fixed. */
     List<String> unseen() {
         return scenario.known().stream()
-                .filter(entry -> results.complete() && !results.replay())
+                .filter(_ -> results.complete() && !results.replay())
                 .filter(entry -> results.trials().stream()
                         .noneMatch(trial -> trial.symptoms().stream()
                                 .anyMatch(symptom -> entry.covers(trial.faults(), symptom.key()))))

@@ -96,7 +96,7 @@ final class Achievement {
                             .map(request -> "Always refused: " + request + ". ")
                             .collect(Collectors.joining())
                     + findLines(EXCEPTION).stream()
-                            .reduce((earlier, later) -> later)
+                            .reduce((_, later) -> later)
                             .orElse("The operator's log has the error, if it has a logging backend.");
         }
         return strict && onlyAddsFinalizers()

@@ -43,7 +43,7 @@ final class HotLoops {
             times.clear();
         }
         writes.forEach(
-                write -> times.computeIfAbsent(write, any -> new ArrayList<>()).add(time));
+                write -> times.computeIfAbsent(write, _ -> new ArrayList<>()).add(time));
     }
 
     /** Whether a write is being repeated so fast that the run must watch it for longer. */

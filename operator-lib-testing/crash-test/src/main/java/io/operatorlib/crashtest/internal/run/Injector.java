@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Injects the faults of a run, each once and in their order. Thread-safe. */
 final class Injector {
     private static final ApiFault.Refuse SERVER_ERROR =
-            new ApiFault.Refuse(any -> true, 500, "InternalError", "injected by crash-test", Duration.ZERO);
+            new ApiFault.Refuse(_ -> true, 500, "InternalError", "injected by crash-test", Duration.ZERO);
     private static final ApiFault DENIED = new ApiFault.Refuse(
-            any -> true, 400, "BadRequest", "admission webhook \"crash-test\" denied the request", Duration.ZERO);
+            _ -> true, 400, "BadRequest", "admission webhook \"crash-test\" denied the request", Duration.ZERO);
 
     /**
      * So many errors of an outage skip fabric8's retries, which stands for a minute. More would use up the five retries of the
@@ -79,7 +79,7 @@ final class Injector {
                 }
                 case CONFLICT -> point.before(this::touch);
                 case STALE_WATCH -> point.before(this::freezeWatches);
-                case STALE_RESTART -> point.before(call -> remember(cluster.revision()));
+                case STALE_RESTART -> point.before(_ -> remember(cluster.revision()));
                 default -> {} // see beforeStep, and UserActions
             }
         }
@@ -198,7 +198,7 @@ final class Injector {
         }
         operator.kill();
         traffic.note("the operator is killed, and lists return the old state");
-        lasting.add(proxy.on(any -> true).inject(new ApiFault.OldView(staleRevision.getAsLong())));
+        lasting.add(proxy.on(_ -> true).inject(new ApiFault.OldView(staleRevision.getAsLong())));
         return true;
     }
 

@@ -56,7 +56,7 @@ final class JosdkRetries {
         if (root.getClass().getName().equals(OPERATOR)) {
             return Stream.of(root);
         }
-        return depth == 0 ? Stream.empty() : read(root, any -> true).flatMap(value -> findOperators(value, depth - 1));
+        return depth == 0 ? Stream.empty() : read(root, _ -> true).flatMap(value -> findOperators(value, depth - 1));
     }
 
     private static Stream<Object> read(Object object, Predicate<String> names) {
@@ -69,7 +69,7 @@ final class JosdkRetries {
                     Optional.ofNullable(field.get(object)).ifPresent(values::add);
                 }
             }
-        } catch (IllegalAccessException | LinkageError unreadable) {
+        } catch (IllegalAccessException | LinkageError _) {
             return Stream.empty();
         }
         return values.stream();

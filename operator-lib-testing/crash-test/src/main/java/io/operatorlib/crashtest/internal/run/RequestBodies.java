@@ -66,7 +66,7 @@ final class RequestBodies {
     private static JsonElement json(String body) {
         try {
             return JsonParser.parseString(body);
-        } catch (JsonParseException otherFormat) {
+        } catch (JsonParseException _) {
             return JsonNull.INSTANCE;
         }
     }
@@ -76,7 +76,7 @@ final class RequestBodies {
             return UnknownFieldSet.parseFrom(message).getField(number).getLengthDelimitedList().stream()
                     .findFirst()
                     .orElse(ByteString.EMPTY);
-        } catch (InvalidProtocolBufferException malformed) {
+        } catch (InvalidProtocolBufferException _) {
             return ByteString.EMPTY;
         }
     }

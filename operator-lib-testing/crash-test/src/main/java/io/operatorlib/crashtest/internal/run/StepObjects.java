@@ -139,7 +139,7 @@ public final class StepObjects {
                         && (id.namespace().isEmpty()
                                 || manifest.key("default").namespace().equals(id.namespace())))
                 .map(Manifest::object)
-                .reduce((earlier, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     boolean isChild(JsonObject object) {

@@ -103,7 +103,7 @@ final class Testbed implements Closeable {
         JsonObject simulated = new Installer(cluster.client(), missing).install();
         OperatorContainer container = launch.installation().operator();
         if (container != null) {
-            proxy.on(any -> true).observe(account::observe);
+            proxy.on(_ -> true).observe(account::observe);
         }
         if (shipped == null) {
             return;
@@ -112,7 +112,7 @@ final class Testbed implements Closeable {
             shipped.pod().standFor(container, simulated, cluster.client().api());
         }
         OperatorProcess process = shipped.process();
-        proxy.on(call -> !call.verb().equals("get")).before(call -> process.noteWork());
+        proxy.on(call -> !call.verb().equals("get")).before(_ -> process.noteWork());
         if (launch.asPod()) {
             shipped.pod().open();
         }

@@ -35,7 +35,7 @@ final class Traffic {
     private boolean acceptsStaleLists;
 
     void record(ApiProxy proxy) {
-        proxy.on(any -> true).before(this::arrived);
+        proxy.on(_ -> true).before(this::arrived);
         proxy.on(call -> !call.verb().equals("watch")).observe(this::ended);
         proxy.on(Calls::isWrite).then(this::accept);
     }

@@ -77,7 +77,7 @@ final class UpgradeRecorder {
                 reacted = true;
             }
         });
-        proxy.on(Calls::isWrite).observe((call, status) -> targets.remove(call));
+        proxy.on(Calls::isWrite).observe((call, _) -> targets.remove(call));
     }
 
     boolean reacted() {

@@ -150,7 +150,7 @@ public final class UpgradeRun {
     }
 
     private RunPlan planEarlierSteps() {
-        return RunPlan.reference(earlier.waits().quiet().multipliedBy(EARLIER_PAUSE), step -> false);
+        return RunPlan.reference(earlier.waits().quiet().multipliedBy(EARLIER_PAUSE), _ -> false);
     }
 
     /**
@@ -171,7 +171,7 @@ public final class UpgradeRun {
                             .toList()),
                     planEarlierSteps(),
                     cancelled);
-        } catch (CannotTestException | ApiException notInstalled) {
+        } catch (CannotTestException | ApiException _) {
             return false;
         }
         if (fresh.crashLoop()) {

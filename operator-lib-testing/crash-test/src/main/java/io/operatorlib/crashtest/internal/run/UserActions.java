@@ -107,8 +107,8 @@ final class UserActions {
         testbed.operator().kill();
         return run.await(
                 "after a restart of the operator",
-                now -> checks.findChanges(expected.get(step), start, now, any -> true),
-                now -> run.unachieved(step));
+                now -> checks.findChanges(expected.get(step), start, now, _ -> true),
+                _ -> run.unachieved(step));
     }
 
     private List<Symptom> recreate() throws IOException, InterruptedException, ImpossibleException {
@@ -127,7 +127,7 @@ final class UserActions {
             return run.await(
                     "after the resources were deleted and created again",
                     now -> compareNew(now).stream().map(Symptom::of).toList(),
-                    now -> run.unachieved(step));
+                    _ -> run.unachieved(step));
         }
         // of an edited resource and a new one, the new one is more likely right
         return run.await(
@@ -161,7 +161,7 @@ final class UserActions {
         restore(edited, step - 1, step);
         return run.await(
                 "after the edit was reverted and made again",
-                sameAsAfter(step, any -> true),
+                sameAsAfter(step, _ -> true),
                 data,
                 now -> ActionChecks.findSkippedJobs(
                         objects, snapshots.get(step - 1).objects(), now.objects()));
@@ -201,7 +201,7 @@ final class UserActions {
                 .findFirst()
                 .orElseThrow(() -> new ImpossibleException("there is no such child"));
         delete(child);
-        Check restored = sameAsAfter(step, any -> true);
+        Check restored = sameAsAfter(step, _ -> true);
         // other Secrets may depend on a Secret, and a custom resource takes its own children with it
         List<JsonObject> kept = start.objects().stream()
                 .filter(object -> !StepObjects.isCustom(child) && !(isSecret(child) && isSecret(object)))
@@ -249,7 +249,7 @@ final class UserActions {
                 "after a copy of the resource was applied and deleted",
                 now -> toNamespace ? List.of() : ActionChecks.findUndeleted(copies, now.objects()),
                 now -> checks.findChanges(expected.get(step), start, now, change -> !change.leftOver()),
-                now -> run.unachieved(step));
+                _ -> run.unachieved(step));
     }
 
     private Check sameAsAfter(int number, Predicate<Difference> counts) {

@@ -16,7 +16,7 @@ public record Manifest(Path file, JsonObject object) {
 
     /** Reads a file, or the YAML and JSON files of a folder in the order of their names. */
     static List<Manifest> read(Path path) {
-        return read(path, object -> {});
+        return read(path, _ -> {});
     }
 
     /** Reads an install manifest, whose hooks may have only the prefix of a name. */

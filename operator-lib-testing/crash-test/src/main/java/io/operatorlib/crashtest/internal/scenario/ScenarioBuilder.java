@@ -112,7 +112,7 @@ public final class ScenarioBuilder {
 
     public void addPath(String key, Path path) {
         settings.asMap()
-                .computeIfAbsent(key, any -> new JsonArray())
+                .computeIfAbsent(key, _ -> new JsonArray())
                 .getAsJsonArray()
                 .add(path.toString());
     }
@@ -227,7 +227,7 @@ public final class ScenarioBuilder {
             all.addProperty("parallel", startsProcess() ? Math.min(PARALLEL, processes) : PARALLEL);
         }
         Scenario scenario =
-                new ScenarioReader(all, Path.of(""), System.getenv()).read(any -> launch, any -> List.copyOf(steps));
+                new ScenarioReader(all, Path.of(""), System.getenv()).read(_ -> launch, _ -> List.copyOf(steps));
         scenario.requirePlaceFor(only);
         return scenario;
     }

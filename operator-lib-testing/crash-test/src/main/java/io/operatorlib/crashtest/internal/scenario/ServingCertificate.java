@@ -41,7 +41,7 @@ public record ServingCertificate(String authority, String certificate, String ke
         data.putAll(Map.of("ca", authority, "cert", certificate, "key", key));
         JsonObject secret = Manifest.object("v1", "Secret", name);
         secret.addProperty("type", "kubernetes.io/tls");
-        data.replaceAll((file, text) -> base64(text));
+        data.replaceAll((_, text) -> base64(text));
         secret.add("data", new Gson().toJsonTree(data));
         return secret;
     }

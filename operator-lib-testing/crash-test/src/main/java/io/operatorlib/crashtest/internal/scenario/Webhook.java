@@ -54,7 +54,7 @@ public record Webhook(JsonObject owner, JsonObject entry) {
             byte[] bundle = Base64.getMimeDecoder().decode(Json.text(clientConfig(), "caBundle"));
             String pem = new String(bundle, StandardCharsets.UTF_8);
             return pem.contains("BEGIN CERTIFICATE") ? pem : "";
-        } catch (IllegalArgumentException placeholder) {
+        } catch (IllegalArgumentException _) {
             return "";
         }
     }

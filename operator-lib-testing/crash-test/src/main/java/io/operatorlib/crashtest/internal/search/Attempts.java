@@ -68,10 +68,10 @@ final class Attempts {
         var watch = Stopwatch.createStarted();
         try {
             return Optional.of(search(tries, passed, progress).withTime(watch.elapsed()));
-        } catch (CancellationException e) {
+        } catch (CancellationException _) {
             interrupted.run();
             return Optional.ofNullable(suspect)
-                    .map(any -> undecided(Verdict.UNCONFIRMED, "interrupted before it was confirmed")
+                    .map(_ -> undecided(Verdict.UNCONFIRMED, "interrupted before it was confirmed")
                             .withTime(watch.elapsed()));
         } catch (CannotTestException e) {
             return Optional.of(

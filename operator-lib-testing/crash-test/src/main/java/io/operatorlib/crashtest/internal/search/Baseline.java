@@ -48,7 +48,7 @@ public final class Baseline {
         this.scenario = scenario;
         this.pause = quiet.multipliedBy(pauses.get(0));
         for (Future<RunResult> run : pauses.stream()
-                .map(times -> player.start(RunPlan.reference(quiet.multipliedBy(times), step -> false)))
+                .map(times -> player.start(RunPlan.reference(quiet.multipliedBy(times), _ -> false)))
                 .toList()) {
             runs.add(Runs.await(run));
         }
@@ -200,7 +200,7 @@ public final class Baseline {
         Duration longestWait =
                 Collections.max(runs.stream().map(RunResult::recovery).toList());
         return new RunPlan(
-                faults, expected, Symptom.keys(symptoms()), pause.plus(longestWait.multipliedBy(2)), any -> true);
+                faults, expected, Symptom.keys(symptoms()), pause.plus(longestWait.multipliedBy(2)), _ -> true);
     }
 
     /** A fault-free run that waits at a step as long as a confirming run does. */

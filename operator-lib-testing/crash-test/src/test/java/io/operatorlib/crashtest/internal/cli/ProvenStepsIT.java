@@ -75,7 +75,7 @@ class ProvenStepsIT {
                 .setup(folder.resolve("crd.yaml"))
                 .apply(folder.resolve("gadget-1.yaml"))
                 .check("a part", ProvenStepsIT::readPart)
-                .step("nothing", run -> {})
+                .step("nothing", _ -> {})
                 .check("a part", ProvenStepsIT::readPart)
                 .set("quiet", "100ms")
                 .set("report", folder.resolve("report").toString())

@@ -31,7 +31,7 @@ final class TinyOperator {
 
     /** Exits at the first error, and relies on being restarted. */
     public static void main(String[] arguments) throws InterruptedException {
-        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+        Thread.currentThread().setUncaughtExceptionHandler((_, error) -> {
             System.err.println(error);
             System.exit(1);
         });

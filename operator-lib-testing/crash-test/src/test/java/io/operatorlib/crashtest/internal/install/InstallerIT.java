@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallerIT {
     @Test
     void aCustomResourceOfTheSetupKeepsAStatusThatIsValid(@TempDir Path folder) throws Exception {
-        var builder = new ScenarioBuilder(run -> () -> {});
+        var builder = new ScenarioBuilder(_ -> () -> {});
         builder.step("deleteChild", "Pod/a");
         builder.addPath("setup", Files.writeString(folder.resolve("setup.yaml"), """
                 apiVersion: apiextensions.k8s.io/v1

@@ -118,7 +118,7 @@ class JvmOperatorIT {
 
     @Test
     void aStartThatReturnsAfterItsRunIsStopped() throws Exception {
-        try (var operator = start(run -> hang.join())) {
+        try (var operator = start(_ -> hang.join())) {
             await(() -> operator.whyNotReady().contains("JvmOperatorIT"));
             assertThat(operator.ready()).isFalse();
         }
@@ -144,7 +144,7 @@ class JvmOperatorIT {
 
     @Test
     void aStopThatThrowsIsAWarning() throws Exception {
-        try (var operator = start(run -> () -> {
+        try (var operator = start(_ -> () -> {
             throw new IOException("no connection");
         })) {
             operator.kill();
@@ -156,7 +156,7 @@ class JvmOperatorIT {
 
     @Test
     void aThreadIsBusyWhileItComputesAndNotWhileItWaitsForASocket() throws Exception {
-        try (var operator = start(run -> {
+        try (var operator = start(_ -> {
             var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
             new Thread(new FutureTask<>(() -> {
                         while (!hang.isDone()) {
@@ -177,7 +177,7 @@ class JvmOperatorIT {
     void aCheckThatHangsEndsTheRun() {
         var impatient = new TestCode(cluster.kubeconfig(), Duration.ofMillis(100));
 
-        assertThatThrownBy(() -> impatient.failures(List.of(new Step.Check("slow", run -> hang.join()))))
+        assertThatThrownBy(() -> impatient.failures(List.of(new Step.Check("slow", _ -> hang.join()))))
                 .hasMessageStartingWith("the check \"slow\" did not return within 100ms");
     }
 }

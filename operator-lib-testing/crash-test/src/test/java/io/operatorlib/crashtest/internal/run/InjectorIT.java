@@ -83,7 +83,7 @@ class InjectorIT {
                 Json.with(stored(), "data", Json.parse("{v: " + value + "}")).toString();
         try (var reply = api.send(ApiRequest.of(Method.PUT, MAPS + "/a").withBody("application/json", body))) {
             return reply.status();
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             return 0;
         }
     }
@@ -127,7 +127,7 @@ class InjectorIT {
                 .newCall(request.build())
                 .execute()) {
             return reply.code() + "/" + Json.number(0, Json.parse(reply.body().string()), "code");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "none";
         }
     }

@@ -126,7 +126,7 @@ class OperatorPodIT {
                     Files.writeString(folder.resolve("proxied"), testbed.proxy().kubeconfig()));
             testbed.proxy()
                     .on("list", "gadgets")
-                    .inject(new ApiFault.Refuse(any -> true, 403, "Forbidden", "by a policy", Duration.ZERO));
+                    .inject(new ApiFault.Refuse(_ -> true, 403, "Forbidden", "by a policy", Duration.ZERO));
 
             for (String path : List.of(
                     GADGETS, "/api/v1/namespaces/default/limitranges", "/api/v1/secrets", GADGETS + "/a/status")) {

@@ -25,23 +25,23 @@ class SettlingTest {
 
     @Test
     void aChangeRestartsTheWait() {
-        assertThat(samplesUntilSettled(at -> at == 8, at -> false)).isEqualTo(19);
+        assertThat(samplesUntilSettled(at -> at == 8, _ -> false)).isEqualTo(19);
         assertThat(settling.changedWithin(QUIET)).isEmpty();
     }
 
     @Test
     void waitingForACpuIsNotQuietTime() {
-        assertThat(samplesUntilSettled(at -> false, at -> at < 100)).isEqualTo(110);
+        assertThat(samplesUntilSettled(_ -> false, at -> at < 100)).isEqualTo(110);
     }
 
     @Test
     void anOperatorThatSpinsSettlesInTheEnd() {
-        assertThat(samplesUntilSettled(at -> false, at -> true)).isEqualTo(210);
+        assertThat(samplesUntilSettled(_ -> false, _ -> true)).isEqualTo(210);
     }
 
     @Test
     void aPeriodicFieldIsNamedAndEndsTheWait() {
-        assertThat(samplesUntilSettled(at -> at % 5 == 0, at -> false)).isEqualTo(56);
+        assertThat(samplesUntilSettled(at -> at % 5 == 0, _ -> false)).isEqualTo(56);
         assertThat(settling.changedWithin(QUIET)).containsExactly(FIELD);
     }
 }

@@ -108,7 +108,7 @@ class ScenarioTest {
                 read(new StringBuilder(FILE)
                         .replace(at, at + random.nextInt(8), noise.get(random.nextInt(noise.size())))
                         .toString());
-            } catch (CannotTestException expected) {
+            } catch (CannotTestException _) {
                 refused++;
             }
         }

@@ -120,7 +120,7 @@ class SearchTest {
     }
 
     private static Results search(Scenario scenario, Function<RunPlan, String> phase) throws InterruptedException {
-        return new Search(scenario, plan -> result(plan, phase.apply(plan)), line -> {}).run(List.of());
+        return new Search(scenario, plan -> result(plan, phase.apply(plan)), _ -> {}).run(List.of());
     }
 
     @ParameterizedTest
@@ -155,14 +155,14 @@ class SearchTest {
         Iterator<String> phases = List.of(runs.split(" ")).iterator();
         Runner runner = plan ->
                 result(plan, plan.isReference() ? "Ready" : plan.patientAt().test(0) ? phases.next() : "Pending");
-        var search = new Search(scenario(0, FaultKind.KILLED_AFTER), runner, line -> {});
+        var search = new Search(scenario(0, FaultKind.KILLED_AFTER), runner, _ -> {});
 
         assertThat(search.run(List.of()).trials()).extracting(Trial::verdict).containsExactly(verdict);
     }
 
     @Test
     void theSecondFaultOfAPairHitsAWriteThatOnlyTheRecoveryMakes() throws InterruptedException {
-        assertThat(search(scenario(9, FaultKind.KILLED_AFTER), plan -> "Ready").trials())
+        assertThat(search(scenario(9, FaultKind.KILLED_AFTER), _ -> "Ready").trials())
                 .extracting(Trial::name)
                 .containsExactly(
                         "killed-after patch gadgets a in step 0",
@@ -172,7 +172,7 @@ class SearchTest {
     @Test
     void referenceRunsAreRepeatedAloneIfSomeCopiesExit() throws InterruptedException {
         var runs = new AtomicInteger();
-        assertThat(search(scenario(0, FaultKind.CONFLICT), plan -> runs.incrementAndGet() == 2 ? "exits" : "Ready")
+        assertThat(search(scenario(0, FaultKind.CONFLICT), _ -> runs.incrementAndGet() == 2 ? "exits" : "Ready")
                         .count(Verdict.PASSED))
                 .isOne();
     }
@@ -189,22 +189,21 @@ class SearchTest {
     void referenceRunsThatNeverAgreeAreNoBasis() throws InterruptedException {
         var runs = new AtomicInteger();
         Results results =
-                search(scenario(0, FaultKind.CONFLICT), plan -> runs.incrementAndGet() % 3 == 0 ? "Pending" : "Ready");
+                search(scenario(0, FaultKind.CONFLICT), _ -> runs.incrementAndGet() % 3 == 0 ? "Pending" : "Ready");
         assertThat(results.obstacle()).contains("disagree, even after 20s", "Gadget a: status");
         assertThat(results.trials()).isEmpty();
     }
 
     @Test
     void anOperatorWhoseWriteIsAlwaysRefusedIsNotTested() throws InterruptedException {
-        assertThat(search(scenario(0, FaultKind.CONFLICT), plan -> "refused pods")
-                        .obstacle())
+        assertThat(search(scenario(0, FaultKind.CONFLICT), _ -> "refused pods").obstacle())
                 .contains("never succeeds: create pods");
     }
 
     @Test
     void eventsThatAreAlwaysRefusedAreListedButFailNoTest() throws InterruptedException {
         Scenario scenario = scenario(0, FaultKind.CONFLICT);
-        Results results = search(scenario, plan -> "refused events");
+        Results results = search(scenario, _ -> "refused events");
 
         assertThat(results.complete()).isTrue();
         assertThat(new Report(scenario, results, Trial::name).text())
@@ -215,15 +214,15 @@ class SearchTest {
     void aFaultThatTheClientMayHaveAbsorbedIsReportedAsNotChecked() throws InterruptedException {
         Scenario scenario = scenario(0, FaultKind.SERVER_ERROR);
 
-        assertThat(new Report(scenario, search(scenario, plan -> "absorbed"), Trial::name).text())
+        assertThat(new Report(scenario, search(scenario, _ -> "absorbed"), Trial::name).text())
                 .contains("may have absorbed 1 of the faults", "server-error patch gadgets a in step 0");
     }
 
     @Test
     void aTestThatInjectsNothingIsIncomplete() throws InterruptedException {
-        assertThat(search(scenario(0, FaultKind.CONFLICT), plan -> "missed").obstacle())
+        assertThat(search(scenario(0, FaultKind.CONFLICT), _ -> "missed").obstacle())
                 .contains("most faults missed");
-        assertThat(search(scenario(0, FaultKind.STALE_RESTART), plan -> "Ready").obstacle())
+        assertThat(search(scenario(0, FaultKind.STALE_RESTART), _ -> "Ready").obstacle())
                 .contains("none of the faults");
     }
 
@@ -234,7 +233,7 @@ class SearchTest {
                         scenario(0),
                         plan -> result(
                                 plan, !plan.isReference() && runs.incrementAndGet() % 7 == 0 ? "Stuck" : "Ready"),
-                        line -> {})
+                        _ -> {})
                 .run(List.of(Fault.parse("conflict patch gadgets a in step 0")));
         assertThat(results.with(Verdict.FAILED))
                 .extracting(Trial::detail)
@@ -252,7 +251,7 @@ class SearchTest {
                     hit == 7 ? "Stuck" : hit > 7 ? "missed" : "Ready",
                     Collections.nCopies(hit == 0 ? 9 : 7, WRITE));
         };
-        assertThat(new Search(scenario(0, FaultKind.SERVER_ERROR), runner, line -> {})
+        assertThat(new Search(scenario(0, FaultKind.SERVER_ERROR), runner, _ -> {})
                         .run(List.of())
                         .with(Verdict.FAILED))
                 .extracting(Trial::name)
@@ -270,7 +269,7 @@ class SearchTest {
                     ends.getOrDefault(hit, "Ready"),
                     writes.stream().filter(write -> !write.name().equals(hit)).toList());
         };
-        assertThat(new Search(scenario(0, FaultKind.KILLED_BEFORE), runner, line -> {})
+        assertThat(new Search(scenario(0, FaultKind.KILLED_BEFORE), runner, _ -> {})
                         .run(List.of())
                         .findings())
                 .extracting(finding -> finding.trials().size())
@@ -314,15 +313,14 @@ class SearchTest {
     void furtherRunsWaitWhileTheMachineIsSaturated() throws InterruptedException {
         var samples = new AtomicInteger();
         var started = new LinkedBlockingQueue<Integer>();
-        Runner endless = plan -> {
+        Runner endless = _ -> {
             started.add(samples.get());
             new CountDownLatch(1).await();
             throw new AssertionError();
         };
         var runs = new Runs(endless, 16, 1, () -> samples.incrementAndGet() < 2 ? 1 : 0);
         for (int expected : List.of(0, 0, 2)) {
-            assertThat(runs.start(RunPlan.reference(Duration.ZERO, step -> false)))
-                    .isNotDone();
+            assertThat(runs.start(RunPlan.reference(Duration.ZERO, _ -> false))).isNotDone();
             assertThat(started.take()).isEqualTo(expected);
         }
         assertThat(runs.end(Duration.ofMinutes(1))).isTrue();
@@ -397,7 +395,7 @@ class SearchTest {
     void reportsGroupFaultsAndKeepTheOperatorsTextAsText(@TempDir Path folder) throws Exception {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results = search(scenario, plan -> plan.faults().isEmpty() ? "Ready" : "<script>&\"]]>\0\33[2J\uD800");
-        new ReportFolder(folder).write(new Report(scenario, results, trial -> "crash-test 'it'\\''s $HOME'"));
+        new ReportFolder(folder).write(new Report(scenario, results, _ -> "crash-test 'it'\\''s $HOME'"));
 
         assertThat(folder.resolve("report.txt"))
                 .content()

@@ -46,7 +46,7 @@ final class Claims {
                 Kind.builtIn(V1PersistentVolumeClaim.class);
         return Controller.of(kind)
                 .watches(V1PersistentVolume.class, Claims::concerns)
-                .watches(V1StorageClass.class, (claim, storageClass) -> true)
+                .watches(V1StorageClass.class, (_, _) -> true)
                 .watches(
                         V1Pod.class,
                         (claim, pod) -> claim.meta().namespace().equals(Pods.namespace(pod))

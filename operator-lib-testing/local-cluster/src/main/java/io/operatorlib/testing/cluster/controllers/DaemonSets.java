@@ -33,7 +33,7 @@ final class DaemonSets {
         Kind<V1DaemonSetSpec, V1DaemonSetStatus> kind = Kind.builtIn(V1DaemonSet.class);
         return Controller.of(kind)
                 .owns(V1Pod.class)
-                .watches(V1Node.class, (set, node) -> true)
+                .watches(V1Node.class, (_, _) -> true)
                 .whileDeleted(this::reconcile)
                 .reconcile(this::reconcile);
     }

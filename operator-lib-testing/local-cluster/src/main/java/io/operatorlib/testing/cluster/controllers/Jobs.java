@@ -268,7 +268,7 @@ final class Jobs {
             }
             return untilDeadline()
                     .filter(Duration::isZero)
-                    .map(over -> Condition.of(
+                    .map(_ -> Condition.of(
                             "Failed", true, "DeadlineExceeded", "Job was active longer than specified deadline"));
         }
 

@@ -43,7 +43,7 @@ final class Namespaces {
                 .watches(V1ConfigMap.class, map -> named(map, ROOT_CA))
                 .handles(
                         Empty.class,
-                        (action, seen, context) ->
+                        (action, seen, _) ->
                                 emptier.start(action.namespace(), seen.meta().uid()))
                 .whileDeleted(seen -> Plan.<V1NamespaceStatus>withoutStatus()
                         .run(new Empty(seen.meta().name())))

@@ -49,7 +49,7 @@ final class PersistentVolumes {
                                         .getNamespace()
                                         .equals(volume.spec().getClaimRef().getNamespace()))
                 .cleanup(PROTECTION, this::cleanUp)
-                .handles(DeleteFolder.class, (action, seen, context) -> deleter.accept(Path.of(action.path())))
+                .handles(DeleteFolder.class, (action, _, _) -> deleter.accept(Path.of(action.path())))
                 .reconcile(this::reconcile);
     }
 

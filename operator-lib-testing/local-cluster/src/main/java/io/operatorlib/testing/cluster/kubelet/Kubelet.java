@@ -247,7 +247,7 @@ public final class Kubelet {
     }
 
     private KubeletEvents eventsOf(String uid) {
-        return events.computeIfAbsent(uid, any -> new KubeletEvents(api, scheduler, settings));
+        return events.computeIfAbsent(uid, _ -> new KubeletEvents(api, scheduler, settings));
     }
 
     private void forgetStrangers() {

@@ -162,7 +162,7 @@ public final class ModelContainers<F> implements ContainerRuntime {
         var start = new Start<>(
                 sandbox,
                 container,
-                path -> folders.computeIfAbsent(key(sandbox, container, path), key -> empty.get()),
+                path -> folders.computeIfAbsent(key(sandbox, container, path), _ -> empty.get()),
                 host -> resolve(sandbox, host),
                 code -> ended(container.id(), code));
         var program =

@@ -228,7 +228,7 @@ public final class Effects {
      * existed already do not count: a restarted operator emits those again that are still in its plans.
      */
     public void requireNoneDuring(Runnable run) {
-        requireNoneDuring(run, effect -> false);
+        requireNoneDuring(run, _ -> false);
     }
 
     /** Like {@link #requireNoneDuring(Runnable)}, but accepts writes of a status, and Events. */
@@ -325,7 +325,7 @@ public final class Effects {
 
     private void attempt(Supplier<?> effect) {
         try {
-            var unused = effect.get();
+            var _ = effect.get();
         } catch (RuntimeException refused) {
             kernel.log("refused: " + refused.getMessage(), 0);
         }

@@ -159,8 +159,7 @@ public final class Network {
                         && late.which().test(request))
                 .stream()
                 .findFirst()
-                .map(fault ->
-                        ErrorStatus.response(504, "Timeout", "request did not complete within requested timeout"));
+                .map(_ -> ErrorStatus.response(504, "Timeout", "request did not complete within requested timeout"));
     }
 
     /** Whether the server's response to a request is lost. */

@@ -169,7 +169,7 @@ public final class RepeatedEffects {
         if (!times.containsKey(target)) {
             times.clear(); // progress
         }
-        var all = times.computeIfAbsent(target, any -> new ArrayDeque<>());
+        var all = times.computeIfAbsent(target, _ -> new ArrayDeque<>());
         all.addLast(kernel.nanos());
         if (all.size() <= MOST) {
             return Optional.empty();

@@ -37,7 +37,7 @@ public final class SimPods {
     }
 
     public Subresource serveExec(BiFunction<V1Pod, PodCommand, Optional<CommandResult>> model) {
-        return (caller, request, pod) -> {
+        return (_, request, pod) -> {
             if (!PodRequests.isCommand(request)) {
                 return ErrorStatus.response(400, "BadRequest", "Upgrade request required");
             }
@@ -52,7 +52,7 @@ public final class SimPods {
     }
 
     public Subresource serveLog(BiFunction<V1Pod, String, String> model) {
-        return (caller, request, pod) -> {
+        return (_, request, pod) -> {
             String container = request.query().getOrDefault("container", "");
             return refuse(pod, container).orElseGet(() -> {
                 List<String> lines = List.of(model.apply(decode(pod), container).split("(?<=\n)", 0));

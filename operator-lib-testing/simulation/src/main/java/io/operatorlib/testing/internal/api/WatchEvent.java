@@ -52,7 +52,7 @@ record WatchEvent(String type, String object, OptionalLong revision) {
     private static void read(JsonReader reader, Map<String, String> fields) throws IOException {
         reader.beginObject();
         while (reader.hasNext()) {
-            var unused = reader.nextName(); // the path ends with it
+            var _ = reader.nextName(); // the path ends with it
             String path = reader.getPath().substring("$.".length());
             if (FIELDS.contains(path)) {
                 fields.put(path, reader.nextString());

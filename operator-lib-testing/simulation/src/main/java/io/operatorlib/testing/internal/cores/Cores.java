@@ -138,7 +138,7 @@ public final class Cores {
             dispatch();
             try {
                 for (long ticket = granted.ticket(); !isRunning(); ticket = granted.ticket()) {
-                    var unused = granted.await(ticket, LONG_WAIT);
+                    var _ = granted.await(ticket, LONG_WAIT);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

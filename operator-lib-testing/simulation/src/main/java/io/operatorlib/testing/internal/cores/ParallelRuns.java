@@ -51,7 +51,7 @@ public final class ParallelRuns {
 
     /** Plays the numbers from 0, until one does not pass. */
     public static void play(int count, IntPredicate passes) {
-        play(count, any -> "", passes);
+        play(count, _ -> "", passes);
     }
 
     /** The same for each of several groups, whose failures have different causes. */
@@ -67,7 +67,7 @@ public final class ParallelRuns {
     private static List<Integer> spread(int count, IntFunction<?> group) {
         var members = new HashMap<Object, List<Integer>>();
         for (int run = 0; run < count; run++) {
-            members.computeIfAbsent(group.apply(run), any -> new ArrayList<>()).add(run);
+            members.computeIfAbsent(group.apply(run), _ -> new ArrayList<>()).add(run);
         }
         int[] round = new int[count];
         for (List<Integer> runs : members.values()) {

@@ -146,7 +146,7 @@ public final class GarbageCollector {
                     done.clear();
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             informers.values().forEach(Informer::stop);
@@ -247,7 +247,7 @@ public final class GarbageCollector {
                 LOG.warn("an object was not collected kind={} key={}", object.kind(), object.key(), e);
             }
             return true;
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             return true;
         }
     }

@@ -75,7 +75,7 @@ public final class NamespaceEmptier {
             do {
                 scheduler.sleep(interval);
             } while (!stopped && !tryToEmpty(namespace, uid));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             awaitedUids.remove(uid);

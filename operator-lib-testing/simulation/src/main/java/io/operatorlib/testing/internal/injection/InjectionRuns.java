@@ -244,7 +244,7 @@ public final class InjectionRuns {
     }
 
     private boolean playAlone(int run, InjectionPoint point, List<String> moments) {
-        Optional<String> failure = play(Optional.of(point), List.of(), sim -> {});
+        Optional<String> failure = play(Optional.of(point), List.of(), _ -> {});
         tried.add(point);
         if (failure.isPresent()) {
             String moment = faultFreeJournal.generated().conceal(moments.get(point.number() - 1));

@@ -57,13 +57,13 @@ public final class MissedEvents {
      */
     public static FaultReport of(String name, long seed, int every, Scenario scenario) {
         return SimInternals.createRuns(name, seed, every, scenario)
-                .enumerate("events", WAYS.size(), faultFree -> points(faultFree, event -> WAYS));
+                .enumerate("events", WAYS.size(), faultFree -> points(faultFree, _ -> WAYS));
     }
 
     /** Misses events all over the run, with at most that many faults. */
     public static FaultReport spread(String name, int most, Scenario scenario) {
         return SimInternals.createRuns(name, 1, 1, scenario)
-                .enumerate("events", WAYS.size(), most, faultFree -> points(faultFree, any -> WAYS));
+                .enumerate("events", WAYS.size(), most, faultFree -> points(faultFree, _ -> WAYS));
     }
 
     private static InjectionRuns.Moments points(Sim faultFree, IntFunction<List<BlindSpot.Way>> ways) {

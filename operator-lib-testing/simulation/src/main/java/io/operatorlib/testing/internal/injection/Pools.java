@@ -47,7 +47,7 @@ final class Pools {
         var alone = new ArrayList<List<InjectionPoint>>();
         for (InjectionPoint point : points) {
             if (faultFree.canShare(point)) {
-                byStage.computeIfAbsent(faultFree.stageOf(point), any -> new ArrayList<>())
+                byStage.computeIfAbsent(faultFree.stageOf(point), _ -> new ArrayList<>())
                         .add(point);
             } else {
                 alone.add(List.of(point));

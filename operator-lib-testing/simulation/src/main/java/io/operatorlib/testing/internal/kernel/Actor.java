@@ -182,7 +182,7 @@ public final class Actor {
             uncaught = e;
         }
         // an interrupt of this actor must not reach the next one that uses the thread
-        var unused = Thread.interrupted();
+        var _ = Thread.interrupted();
         releaseThread.run();
         kernel.end(this, uncaught);
     }

@@ -85,7 +85,7 @@ final class RunQueue {
         }
         try {
             return Math.addExact(nanos, time.toNanos());
-        } catch (ArithmeticException e) {
+        } catch (ArithmeticException _) {
             return Kernel.NEVER;
         }
     }

@@ -48,7 +48,7 @@ final class SimScheduler implements Scheduler, StepListener {
     @Override
     public void sleep(Duration time) throws InterruptedException {
         kernel.enter(process);
-        var unused = kernel.await("the end of a sleep", kernel.deadlineIn(time));
+        var _ = kernel.await("the end of a sleep", kernel.deadlineIn(time));
     }
 
     @Override

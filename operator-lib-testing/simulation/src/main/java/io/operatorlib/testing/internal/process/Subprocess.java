@@ -86,7 +86,7 @@ public final class Subprocess {
         try {
             Process process = mergeErrors().start();
             return awaitExit(process, deadline) && process.exitValue() == 0;
-        } catch (IOException missingProgram) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -98,7 +98,7 @@ public final class Subprocess {
                 return true;
             }
             kill(process);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return false;
@@ -126,7 +126,7 @@ public final class Subprocess {
     public static void killAtShutdown(Process process) {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> kill(process), "kill-" + process.pid()));
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException _) {
             kill(process);
         }
     }

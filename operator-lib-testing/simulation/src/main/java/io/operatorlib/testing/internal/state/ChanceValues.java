@@ -133,7 +133,7 @@ final class ChanceValues {
         State state = actual.after();
         if (coinciding.stream()
                 .noneMatch(time -> state.has(time) && !state.original(time).equals(first.original(time)))) {
-            return difference -> false;
+            return _ -> false;
         }
         return difference -> difference.onlyInHashes()
                 && actual.changes(difference.field(), text -> text)

@@ -97,7 +97,7 @@ final class Copies {
             var parts = new HashSet<>(run.apply(field).words);
             parts.addAll(run.apply(field).forms);
             for (String part : parts) {
-                List<Field> sources = index.computeIfAbsent(part, any -> new ArrayList<>());
+                List<Field> sources = index.computeIfAbsent(part, _ -> new ArrayList<>());
                 sources.forEach(source -> pairs.add(new Pair(source, field)));
                 if (sources.size() < SOURCES_PER_WORD) {
                     sources.add(field);

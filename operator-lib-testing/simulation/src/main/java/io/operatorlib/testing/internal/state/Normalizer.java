@@ -63,7 +63,7 @@ public final class Normalizer {
                 replace(Json.text(object, "status", "updateRevision"), Value.LATEST_REVISION);
             }
             if (ignored.stream().noneMatch(ignore -> ignore.covers(id.kind(), name, ""))) {
-                alike.computeIfAbsent(id, any -> new ArrayList<>()).add(object);
+                alike.computeIfAbsent(id, _ -> new ArrayList<>()).add(object);
             }
         }
         var objects = new HashMap<ObjectId, Map<String, Value>>();
@@ -85,7 +85,7 @@ public final class Normalizer {
     private static String sortKey(Map<String, Value> fields) {
         var all = new TreeMap<>(fields);
         var plain = new TreeMap<>(all);
-        plain.replaceAll((path, value) ->
+        plain.replaceAll((_, value) ->
                 value.compared().length() > MAX_PLAIN_VALUE && Texts.hasDigit(value.compared()) ? Value.EXISTS : value);
         return List.of(labels(plain), plain, labels(all), all.tailMap("spec"), all)
                 .toString();

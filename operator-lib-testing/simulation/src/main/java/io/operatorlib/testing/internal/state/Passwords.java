@@ -27,7 +27,7 @@ public final class Passwords {
         var objects = new HashMap<ObjectId, Map<String, Value>>();
         values.forEach((field, value) -> {
             if (wanted.test(Texts.decoded(value))) {
-                objects.computeIfAbsent(field.object(), any -> new HashMap<>())
+                objects.computeIfAbsent(field.object(), _ -> new HashMap<>())
                         .put(field.path(), new Value(Texts.concealed(value), value));
             }
         });

@@ -28,7 +28,7 @@ final class RandomKeys {
             for (Key key : keys(runs.get(run))) {
                 optional.add(key);
                 varyingParents.add(key.parent);
-                byParent.computeIfAbsent(key.parent, any -> RandomNames.emptySets(runs.size()))
+                byParent.computeIfAbsent(key.parent, _ -> RandomNames.emptySets(runs.size()))
                         .get(run)
                         .add(key.name);
             }

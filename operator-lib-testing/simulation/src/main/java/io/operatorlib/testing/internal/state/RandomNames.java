@@ -27,7 +27,7 @@ final class RandomNames {
             for (JsonObject object : faultFree.get(run).objects()) {
                 ObjectId id = ObjectId.patternOf(object);
                 stable.add(id);
-                byKind.computeIfAbsent(id.with("", 1), any -> emptySets(faultFree.size()))
+                byKind.computeIfAbsent(id.with("", 1), _ -> emptySets(faultFree.size()))
                         .get(run)
                         .add(id.name());
             }

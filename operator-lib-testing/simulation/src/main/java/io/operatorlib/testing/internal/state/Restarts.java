@@ -93,8 +93,7 @@ public final class Restarts {
             if (isFollowed(pod, ignored)) {
                 ObjectId owner = owner(pod);
                 uids.computeIfAbsent(
-                                names.pattern(owner.with(ObjectId.namePattern(owner.name()), 1)),
-                                any -> new HashSet<>())
+                                names.pattern(owner.with(ObjectId.namePattern(owner.name()), 1)), _ -> new HashSet<>())
                         .add(Json.uid(pod));
             }
         }

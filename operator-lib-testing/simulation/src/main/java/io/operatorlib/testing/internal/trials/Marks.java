@@ -30,7 +30,7 @@ public final class Marks {
             return json;
         }
         JsonObject object = Json.parse(json);
-        boolean unused = remove(object);
+        boolean _ = remove(object);
         if (!object.has("items") && Json.text(object, "kind").endsWith("List")) {
             object.add("items", new JsonArray());
         }

@@ -18,10 +18,10 @@ public final class Removals {
             return Optional.empty();
         }
         if (after == null || change.verb().equals("deleted")) {
-            return Optional.of("deletes " + id).filter(any -> id.isClaim());
+            return Optional.of("deletes " + id).filter(_ -> id.isClaim());
         }
         return Optional.of("scales " + id + " down from " + readReplicas(before) + " to " + readReplicas(after))
-                .filter(any -> readReplicas(after) < readReplicas(before));
+                .filter(_ -> readReplicas(after) < readReplicas(before));
     }
 
     public static Stream<ObjectKey> listStatefulSets(Phase phase) {

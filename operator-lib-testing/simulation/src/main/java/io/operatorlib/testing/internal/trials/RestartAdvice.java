@@ -22,7 +22,7 @@ public final class RestartAdvice {
      */
     public static String find(
             ScenarioSteps scenario, Phase start, Consumer<Stage> edit, Phase now, Predicate<ObjectKey> workloads) {
-        Optional<Phase> unedited = startFresh(scenario, start, any -> {});
+        Optional<Phase> unedited = startFresh(scenario, start, _ -> {});
         Optional<Phase> edited = startFresh(scenario, start, edit);
         return now.children().keySet().stream()
                 .filter(id -> id.isWorkload() && workloads.test(id))

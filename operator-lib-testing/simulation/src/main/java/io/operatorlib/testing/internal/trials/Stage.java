@@ -199,7 +199,7 @@ public final class Stage {
 
     /** Lets the operator see a resource for the first time when the edits of a phase are made, and it has this spec. */
     public void startFresh(Phase phase, ObjectKey resource, JsonObject spec) {
-        startFresh(phase, fresh -> requireInjected(setSpec(resource, spec, "the spec is edited")));
+        startFresh(phase, _ -> requireInjected(setSpec(resource, spec, "the spec is edited")));
     }
 
     /** The same with any further edit, which must not wait. */

@@ -74,7 +74,7 @@ final class WriteChecks {
     }
 
     private void checkRate(History.Change change) {
-        var recent = times.computeIfAbsent(change.id(), any -> new ArrayDeque<>());
+        var recent = times.computeIfAbsent(change.id(), _ -> new ArrayDeque<>());
         recent.addLast(sim.elapsed());
         if (recent.size() < MOST_WRITES) {
             return;

@@ -112,7 +112,7 @@ final class StandIns {
                 computed.add(original.place());
             } else {
                 String value = replaced.computeIfAbsent(
-                        original, any -> derive(original.place(), Json.text(request, "oldObject", "data", key)));
+                        original, _ -> derive(original.place(), Json.text(request, "oldObject", "data", key)));
                 patch.add(Json.with(operation("replace", "/data/" + key), "value", new JsonPrimitive(value)));
             }
         }
@@ -154,7 +154,7 @@ final class StandIns {
             String quoted = new JsonPrimitive(decode(original.base64()).strip()).toString();
             String value = quoted.substring(1, quoted.length() - 1);
             objects.stream()
-                    .filter(object -> value.length() >= SHORTEST_SEARCHED)
+                    .filter(_ -> value.length() >= SHORTEST_SEARCHED)
                     .filter(object -> Stream.of(value, original.base64()).anyMatch(object.toString()::contains))
                     .findFirst()
                     .ifPresent(object -> leaks.add(

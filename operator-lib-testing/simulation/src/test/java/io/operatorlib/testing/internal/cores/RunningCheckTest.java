@@ -28,7 +28,7 @@ class RunningCheckTest {
                         var nanos = new AtomicLong();
                         Runnable progress = RunningCheck.countRuns(
                                 5, () -> nanos.getAndAdd(Duration.ofSeconds(6).toNanos()));
-                        IntStream.range(0, 5).forEach(run -> progress.run());
+                        IntStream.range(0, 5).forEach(_ -> progress.run());
                         return "5 runs";
                     });
             RunningCheck.logPassed("shop", "outages", summary);

@@ -46,7 +46,7 @@ class AccessTest {
 
     private static final Controller<GreetingSpec, GreetingStatus> CONTROLLER = Controller.of(World.GREETING)
             .owns(V1ConfigMap.class)
-            .watches(V1Secret.class, secret -> Set.of())
+            .watches(V1Secret.class, _ -> Set.of())
             .reconcile(seen -> Plan.of(new GreetingStatus(1))
                     .event("Greeted", "hello")
                     .apply(new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("a", "b"))))
@@ -85,7 +85,7 @@ class AccessTest {
         try (var world = new World()) {
             grant(world, OPERATOR.rbacManifests());
             world.sim.operator(() -> world.server.as(GREETER), ports -> {
-                var unused = OPERATOR.start(ports.environment());
+                var _ = OPERATOR.start(ports.environment());
             });
             world.greet("hello", "a");
             world.settle("hello");
@@ -233,8 +233,8 @@ class AccessTest {
     @Test
     void aKindThatIsOnlyReferencedIsNeverWritten() {
         var controller = Controller.of(World.GREETING)
-                .references(V1Secret.class, any -> Set.of())
-                .reconcile(seen -> Plan.withoutStatus());
+                .references(V1Secret.class, _ -> Set.of())
+                .reconcile(_ -> Plan.withoutStatus());
 
         assertThat(grants(Operator.named("greeter").controller(controller).rbacManifests()))
                 .filteredOn(grant -> grant.contains("secrets"))
@@ -274,7 +274,7 @@ class AccessTest {
         var operator = Operator.named("greeter")
                 .namespaces(List.of("a"))
                 .crd(Crd.hub(Websites.V2).spoke(CrdVersion.of(Websites.V1)))
-                .controller(Controller.of(World.GREETING.clusterScoped()).reconcile(seen -> Plan.withoutStatus()));
+                .controller(Controller.of(World.GREETING.clusterScoped()).reconcile(_ -> Plan.withoutStatus()));
 
         assertThat(grants(operator)).contains("list websites", "patch websites", "create events in default");
         assertThat(operator.rbacManifests()).contains("name: greeter-migration");

@@ -42,7 +42,7 @@ class DeadThreadsTest {
         Scheduler real = Schedulers.system();
         var victim = new LinkedBlockingQueue<Thread>();
         var failing = (Scheduler) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Scheduler.class}, (proxy, method, arguments) -> {
+                getClass().getClassLoader(), new Class<?>[] {Scheduler.class}, (_, method, arguments) -> {
                     if (Thread.currentThread().getName().equals(thread)) {
                         victim.add(Thread.currentThread());
                         throw new NoSuchMethodError("an older library");
@@ -56,8 +56,8 @@ class DeadThreadsTest {
         Operator operator = Operator.named("greeter")
                 .crd(Crd.hub(World.GREETING))
                 .controller(Controller.of(World.GREETING)
-                        .polls(Integer.class, World.SOON, seen -> 1)
-                        .reconcile(seen -> Plan.of(new World.GreetingStatus(1))))
+                        .polls(Integer.class, World.SOON, _ -> 1)
+                        .reconcile(_ -> Plan.of(new World.GreetingStatus(1))))
                 .withoutHttpServer();
         operator = switch (thread) {
             case "lease-greeter" -> operator.leaderElection(LeaderElection.lease("greeter"));
@@ -65,7 +65,7 @@ class DeadThreadsTest {
                 operator.webhookServer(
                         ConversionServer.at("https://127.0.0.1", "greeter").port(0));
             case "events-greetings" ->
-                operator.options(ControllerOptions.of(World.GREETING).eventSource(trigger -> {}));
+                operator.options(ControllerOptions.of(World.GREETING).eventSource(_ -> {}));
             default -> operator;
         };
         RunningOperator running =
@@ -76,7 +76,7 @@ class DeadThreadsTest {
             assertThat(running.problems())
                     .anyMatch(line -> line.contains(thread + " has died") && line.contains("an older library"));
         } finally {
-            boolean unused = running.stop(Duration.ZERO);
+            boolean _ = running.stop(Duration.ZERO);
         }
     }
 }

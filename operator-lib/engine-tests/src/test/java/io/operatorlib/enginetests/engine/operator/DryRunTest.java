@@ -36,8 +36,8 @@ class DryRunTest {
     private final Operator operator = Operator.named("greeter")
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)
-                    .polls(Weather.class, Duration.ofSeconds(3), seen -> new Weather("blue"))
-                    .handles(Ring.class, (act, seen, context) -> performed.add(act))
+                    .polls(Weather.class, Duration.ofSeconds(3), _ -> new Weather("blue"))
+                    .handles(Ring.class, (act, _, _) -> performed.add(act))
                     .reconcile(seen -> {
                         var plan = Plan.of(new GreetingStatus(1));
                         if (seen.externalState(Weather.class).known().isEmpty()) {
@@ -66,7 +66,7 @@ class DryRunTest {
                 ports -> ports.scheduler().fork("dry-run", () -> {
                     try {
                         said.add(operator.dryRun(ports.environment(), Duration.ofMinutes(1)));
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 }));
@@ -99,7 +99,7 @@ class DryRunTest {
                 .controller(Controller.of(World.GREETING)
                         .owns(V1ConfigMap.class)
                         .owns(V1Secret.class)
-                        .handles(Ring.class, (act, seen, context) -> performed.add(act))
+                        .handles(Ring.class, (act, _, _) -> performed.add(act))
                         .reconcile(seen -> Plan.of(new GreetingStatus(1))
                                 .apply(new V1Secret()
                                         .metadata(seen.childMeta("login"))
@@ -169,7 +169,7 @@ class DryRunTest {
                 "dry-run",
                 () -> world.server.as(Caller.ADMIN),
                 ports -> ports.scheduler().fork("dry-run", () -> {
-                    var controller = Controller.of(kind).reconcile(seen -> planSlowly(ports.scheduler()));
+                    var controller = Controller.of(kind).reconcile(_ -> planSlowly(ports.scheduler()));
                     try {
                         new DryRun(
                                         "greeter",
@@ -189,7 +189,7 @@ class DryRunTest {
     private static Plan<GreetingStatus> planSlowly(Scheduler scheduler) {
         try {
             scheduler.sleep(Duration.ofSeconds(10));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return Plan.of(new GreetingStatus(1));

@@ -252,12 +252,12 @@ class ElectedOperatorTest {
         var begun = new AtomicInteger();
         var ended = new ArrayList<Duration>();
         controller = Controller.of(World.GREETING)
-                .handles(Slow.class, (act, seen, context) -> {
+                .handles(Slow.class, (_, _, _) -> {
                     begun.incrementAndGet();
                     replicas.get(0).scheduler().sleep(Duration.ofSeconds(8));
                     ended.add(world.sim.elapsed());
                 })
-                .reconcile(seen -> begun.get() == 0
+                .reconcile(_ -> begun.get() == 0
                         ? Plan.<GreetingStatus>withoutStatus().run(new Slow())
                         : Plan.of(new GreetingStatus(1)));
         world.greet("hello", "a");
@@ -290,14 +290,14 @@ class ElectedOperatorTest {
         var asked = new AtomicInteger();
         var effects = new AtomicInteger();
         controller = Controller.of(World.GREETING)
-                .handles(Slow.class, (act, seen, context) -> {
+                .handles(Slow.class, (_, _, context) -> {
                     begun.incrementAndGet();
                     lookHeedlessly(replicas.get(0).scheduler());
                     asked.incrementAndGet();
-                    var unused = context.remainingTime();
+                    var _ = context.remainingTime();
                     effects.incrementAndGet();
                 })
-                .reconcile(seen -> begun.get() == 0
+                .reconcile(_ -> begun.get() == 0
                         ? Plan.<GreetingStatus>withoutStatus().run(new Slow())
                         : Plan.of(new GreetingStatus(1)));
         var first = leads(start("greeter-1"));
@@ -317,7 +317,7 @@ class ElectedOperatorTest {
     private static void lookHeedlessly(Scheduler scheduler) {
         try {
             scheduler.sleep(Duration.ofSeconds(1));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

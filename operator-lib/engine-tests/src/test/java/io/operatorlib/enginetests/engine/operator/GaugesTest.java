@@ -41,7 +41,7 @@ class GaugesTest {
         var operator = Operator.named("greeter")
                 .controller(Controller.of(World.GREETING)
                         .gauges(GaugesTest::measures)
-                        .reconcile(seen -> Plan.of(new GreetingStatus(1))));
+                        .reconcile(_ -> Plan.of(new GreetingStatus(1))));
         world.start(operator, ports -> ports.environment().meterRegistry(meters));
     }
 

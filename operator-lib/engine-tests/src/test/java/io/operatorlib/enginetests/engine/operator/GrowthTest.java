@@ -61,7 +61,7 @@ class GrowthTest {
                             .leaderElection(LeaderElection.lease("greeter"))
                             .controller(Controller.of(World.GREETING)
                                     .owns(V1ConfigMap.class)
-                                    .polls(Boolean.class, MINUTE, seen -> {
+                                    .polls(Boolean.class, MINUTE, _ -> {
                                         parallelPolls.accumulateAndGet(polling.incrementAndGet(), Math::max);
                                         ports.scheduler().sleep(Duration.ofMillis(100));
                                         return polling.decrementAndGet() >= 0;
@@ -150,7 +150,7 @@ class GrowthTest {
             var client = new KubeClient(world.sim.client(world.server.as(Caller.ADMIN)));
             var caches =
                     new Caches(client, world.sim.scheduler(), named ? names : List.of(), new SimpleMeterRegistry());
-            caches.follow(kind, change -> {});
+            caches.follow(kind, _ -> {});
             caches.start();
             world.sim.pass(Duration.ofSeconds(1));
             var cache = caches.of(kind);

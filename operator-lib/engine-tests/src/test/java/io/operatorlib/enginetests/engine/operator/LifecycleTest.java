@@ -34,8 +34,8 @@ class LifecycleTest {
             world.start(Operator.named("greeter")
                     .controller(Controller.of(Kind.of(
                                     "not.served.io", "v1", "Nothing", World.GreetingSpec.class, GreetingStatus.class))
-                            .reconcile(seen -> Plan.withoutStatus()))
-                    .controller(Controller.of(World.GREETING).reconcile(seen -> {
+                            .reconcile(_ -> Plan.withoutStatus()))
+                    .controller(Controller.of(World.GREETING).reconcile(_ -> {
                         calls.incrementAndGet();
                         return Plan.withoutStatus();
                     })));
@@ -82,7 +82,7 @@ class LifecycleTest {
         var server = ApiServer.create(scheduler);
         var operator = Operator.named("maps")
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
-                        .reconcile(seen -> Plan.withoutStatus()));
+                        .reconcile(_ -> Plan.withoutStatus()));
         for (int round = 0; round < 2; round++) {
             var running = operator.start(OperatorEnvironment.of(server.as(Caller.ADMIN), scheduler));
             Await.within(Duration.ofSeconds(30))
@@ -116,7 +116,7 @@ class LifecycleTest {
         };
         var running = Operator.named("maps")
                 .controller(Controller.<Object, Object>of(Kind.builtIn(V1ConfigMap.class))
-                        .reconcile(seen -> Plan.withoutStatus()))
+                        .reconcile(_ -> Plan.withoutStatus()))
                 .start(OperatorEnvironment.of(withOldLibrary, scheduler));
         Await.within(Duration.ofSeconds(30)).until("the operator is unhealthy", () -> !running.healthy());
         assertThat(running.problems())

@@ -67,7 +67,7 @@ class OperatorProcessIT {
                     .crd(Crd.hub(World.GREETING))
                     .controller(Controller.of(World.GREETING)
                             .owns(V1ConfigMap.class)
-                            .polls(String.class, Duration.ofHours(1), seen -> "up")
+                            .polls(String.class, Duration.ofHours(1), _ -> "up")
                             .reconcile(seen -> {
                                 if ("throw".equals(seen.spec().text())) {
                                     throw new IllegalStateException("as it was asked to");
@@ -231,7 +231,7 @@ class OperatorProcessIT {
             if (family.matches("(jvm|process|system)_.*")) {
                 continue;
             }
-            var labels = shown.computeIfAbsent(family, any -> new TreeSet<>());
+            var labels = shown.computeIfAbsent(family, _ -> new TreeSet<>());
             var label = Pattern.compile("(\\w+)=\"").matcher(sample.group(4) == null ? "" : sample.group(4));
             while (label.find()) {
                 if (!label.group(1).equals("le")) {

@@ -36,7 +36,7 @@ class RefusedLeaseTest {
     private RunningOperator start(String namespace) {
         world.greet("hello", "a");
         world.start(Operator.named("greeter")
-                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(1))))
+                .controller(Controller.of(World.GREETING).reconcile(_ -> Plan.of(new GreetingStatus(1))))
                 .leaderElection(LeaderElection.lease("greeter").namespace(namespace)));
         world.sim.eventually(World.SOON, "it has started", () -> !world.running.isEmpty());
         return world.running.get(0);

@@ -27,8 +27,8 @@ class StartWarningIT {
     void startWarnsOnlyIfTheOperatorHasAPartThatItOmits() throws InterruptedException {
         var plain = Operator.named("warned")
                 .crd(Crd.hub(World.GREETING))
-                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
-        var withSource = plain.options(ControllerOptions.of(World.GREETING).eventSource(trigger -> {}));
+                .controller(Controller.of(World.GREETING).reconcile(_ -> Plan.withoutStatus()));
+        var withSource = plain.options(ControllerOptions.of(World.GREETING).eventSource(_ -> {}));
 
         assertThat(startAndReadWarnings(plain)).isEmpty();
         assertThat(startAndReadWarnings(withSource)).singleElement().asString().contains("call serve()");

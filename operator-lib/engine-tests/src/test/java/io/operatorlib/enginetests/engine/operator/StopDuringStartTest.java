@@ -34,9 +34,9 @@ class StopDuringStartTest {
             .crd(Crd.hub(World.GREETING))
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)
-                    .polls(Integer.class, World.SOON, seen -> 1)
-                    .reconcile(seen -> Plan.withoutStatus()))
-            .options(ControllerOptions.of(World.GREETING).eventSource(trigger -> new CountDownLatch(1).await()))
+                    .polls(Integer.class, World.SOON, _ -> 1)
+                    .reconcile(_ -> Plan.withoutStatus()))
+            .options(ControllerOptions.of(World.GREETING).eventSource(_ -> new CountDownLatch(1).await()))
             .withoutHttpServer();
 
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
@@ -50,7 +50,7 @@ class StopDuringStartTest {
         RunningOperator running = OPERATOR.serve(OperatorEnvironment.of(server, pauseStartBefore(step)));
 
         reached.get();
-        boolean unused = running.stop(Duration.ZERO);
+        boolean _ = running.stop(Duration.ZERO);
         stopped.complete(true);
 
         for (Thread thread = threads.poll(); thread != null; thread = threads.poll()) {
@@ -63,7 +63,7 @@ class StopDuringStartTest {
     private Scheduler pauseStartBefore(String step) {
         var real = new RealScheduler(this::createThread, InstantSource.system());
         return (Scheduler) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Scheduler.class}, (proxy, method, arguments) -> {
+                getClass().getClassLoader(), new Class<?>[] {Scheduler.class}, (_, method, arguments) -> {
                     Object next = method.getName().equals("fork") ? arguments[0] : method.getName();
                     if (Thread.currentThread().getName().equals("operator") && next.equals(step)) {
                         reached.complete(true);

@@ -64,7 +64,7 @@ class TakeOverTest {
                 .controller(Controller.of(World.GREETING)
                         .owns(V1ConfigMap.class)
                         .owns(NOT_INSTALLED)
-                        .watches(V1Secret.class, (greeting, secret) -> true)
+                        .watches(V1Secret.class, (_, _) -> true)
                         .reconcile(seen -> reconcile(name, seen)));
         var complete = elected
                 ? operator.leaderElection(LeaderElection.lease("greeter").identity(name))

@@ -62,14 +62,14 @@ class TracingTest {
 
     @Test
     void theTracingOfTheEnvironmentWinsOverThatOfTheOperator() {
-        serveOneGreeting((controller, namespace, name) -> trace("operator", namespace, name), this::trace);
+        serveOneGreeting((_, namespace, name) -> trace("operator", namespace, name), this::trace);
 
         assertThat(told).contains("greeting default/hello").doesNotContain("operator default/hello");
     }
 
     private static void serveOneGreeting(Tracing ofOperator, Tracing ofEnvironment) {
         var operator = Operator.named("greeter")
-                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(0))))
+                .controller(Controller.of(World.GREETING).reconcile(_ -> Plan.of(new GreetingStatus(0))))
                 .tracing(ofOperator)
                 .withoutHttpServer();
         try (var world = new World()) {
@@ -106,7 +106,7 @@ class TracingTest {
 
     @Test
     void aHookThatThrowsAffectsNoReconcile() {
-        try (var world = world((controller, namespace, name) -> {
+        try (var world = world((_, _, _) -> {
             throw new IllegalStateException("no exporter");
         })) {
             world.greet("hello", "a");

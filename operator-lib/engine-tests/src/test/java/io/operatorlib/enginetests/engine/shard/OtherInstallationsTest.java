@@ -62,7 +62,7 @@ class OtherInstallationsTest {
 
     private SimProcess start(String name, Operator operator, Caller caller) {
         var whole = operator.controller(Controller.of(World.GREETING)
-                .handles(Act.class, (action, seen, context) -> {
+                .handles(Act.class, (_, seen, _) -> {
                     if (seen.deleting()) {
                         cleaners.add(name);
                     } else if (turns.isEmpty() || !turns.get(turns.size() - 1).equals(name)) {

@@ -102,14 +102,14 @@ class ShardsTest {
                                     seen -> accounts.contains(seen.meta().name()))
                             .handles(Account.class, (action, seen, context) -> {
                                 ports.scheduler().sleep(actionTime);
-                                Duration unused = context.remainingTime();
+                                Duration _ = context.remainingTime();
                                 if (action.open()) {
                                     accounts.add(seen.meta().name());
                                 } else {
                                     accounts.remove(seen.meta().name());
                                 }
                             })
-                            .gauges(greeting -> List.of(Measure.of("greeting.known", true)))
+                            .gauges(_ -> List.of(Measure.of("greeting.known", true)))
                             .reconcile(seen -> reconcile(name, seen))
                             .cleanup(FINALIZER, seen -> cleanUp(name, seen)));
             running.put(name, operator.start(ports.environment().meterRegistry(meters(name))));
@@ -253,7 +253,7 @@ class ShardsTest {
         actionTime = Duration.ofSeconds(10);
         world.greet("hello", "one");
         start("east", EAST);
-        var idle = Controller.of(World.GREETING).reconcile("idle", seen -> Plan.withoutStatus());
+        var idle = Controller.of(World.GREETING).reconcile("idle", _ -> Plan.withoutStatus());
         start("rest", operator -> operator.shard(REST).controller(idle));
         world.sim.pass(Duration.ofSeconds(5));
         move("hello", "tokyo");
@@ -361,7 +361,7 @@ class ShardsTest {
         world.start(Operator.named("greeter")
                 .shard(REST)
                 .controller(Controller.of(World.GREETING)
-                        .watches(World.GREETING, (greeting, other) -> true)
+                        .watches(World.GREETING, (_, _) -> true)
                         .reconcile(seen -> Plan.of(
                                 new GreetingStatus(seen.watched(World.GREETING).size())))));
         world.settle("hello");
@@ -413,7 +413,7 @@ class ShardsTest {
 
     private static Operator idle() {
         return Operator.named("greeter")
-                .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.withoutStatus()));
+                .controller(Controller.of(World.GREETING).reconcile(_ -> Plan.withoutStatus()));
     }
 
     @Test

@@ -35,7 +35,7 @@ class ExternalEventsTest {
 
     private final AtomicInteger reconciles = new AtomicInteger();
     private final Operator counting = Operator.named("greeter")
-            .controller(Controller.of(World.GREETING).reconcile(seen -> {
+            .controller(Controller.of(World.GREETING).reconcile(_ -> {
                 reconciles.incrementAndGet();
                 return Plan.of(new World.GreetingStatus(1));
             }));
@@ -71,7 +71,7 @@ class ExternalEventsTest {
     void anEventDuringAPollCausesAnotherPoll() {
         var outside = new AtomicInteger(1);
         world.start(Controller.of(World.GREETING)
-                .polls(Integer.class, Duration.ofHours(1), seen -> {
+                .polls(Integer.class, Duration.ofHours(1), _ -> {
                     int read = outside.get();
                     world.schedulerOfOperator().sleep(Duration.ofSeconds(2));
                     return read;
@@ -128,7 +128,7 @@ class ExternalEventsTest {
         assertThat(consuming).containsExactly("a");
         assertThat(world.running.get(1).trigger(World.GREETING, HELLO)).isFalse();
 
-        processes.get(0).begin(new ApiFault.Refuse(request -> true, 503, "ServiceUnavailable", Duration.ZERO));
+        processes.get(0).begin(new ApiFault.Refuse(_ -> true, 503, "ServiceUnavailable", Duration.ZERO));
         world.sim.pass(Duration.ofMinutes(1));
         assertThat(consuming).containsExactly("b");
         assertThat(world.running.get(0).trigger(World.GREETING, HELLO)).isFalse();
@@ -140,7 +140,7 @@ class ExternalEventsTest {
     @Test
     void aSourceThatFailsIsRestartedWithGrowingDelays() {
         var starts = new ArrayList<Duration>();
-        serve("a", scheduler -> trigger -> {
+        serve("a", _ -> _ -> {
             starts.add(world.sim.elapsed());
             throw new IOException("the broker is down");
         });

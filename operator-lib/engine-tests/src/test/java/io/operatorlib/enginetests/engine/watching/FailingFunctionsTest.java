@@ -130,7 +130,7 @@ class FailingFunctionsTest {
     @Test
     void aResourceRecoversWhenTheObjectOnWhichItsPredicateThrewIsDeleted() {
         world.greet("hello", "p");
-        start(testing((greeting, page) -> 1 / page.length() > 1));
+        start(testing((_, page) -> 1 / page.length() > 1));
 
         page("empty", "", "'text':''");
         pass();
@@ -212,7 +212,7 @@ class FailingFunctionsTest {
     void aRelationThatOnlyThePredicateKnowsSurvivesARestart() {
         world.greet("hello", "");
         page("shared", "", "'text':'1'");
-        start(testing((greeting, page) -> page.name().equals("shared")));
+        start(testing((_, page) -> page.name().equals("shared")));
         change("shared", "'text':null,'Text':'1'");
         assertFailed("hello", "Undecodable", "default/shared");
 
@@ -227,7 +227,7 @@ class FailingFunctionsTest {
         world.greet("hello", "");
         page("shared", "", "'Text':'1'");
 
-        start(Controller.of(World.GREETING).watches(PAGES.withLabel("app", "pages"), (greeting, page) -> true));
+        start(Controller.of(World.GREETING).watches(PAGES.withLabel("app", "pages"), (_, _) -> true));
 
         assertFailed("hello", "Undecodable", "default/shared");
         change("shared", "'text':'22'");
@@ -253,7 +253,7 @@ class FailingFunctionsTest {
         world.greet("hello", "p");
         page("p", "", "'text':'1'");
         @SuppressWarnings("NullAway")
-        Function<V1ConfigMap, Page> nothing = map -> null;
+        Function<V1ConfigMap, Page> nothing = _ -> null;
 
         start(Controller.of(World.GREETING)
                 .watches(Selection.of(V1ConfigMap.class).transform(Page.class, nothing), FailingFunctionsTest::named));

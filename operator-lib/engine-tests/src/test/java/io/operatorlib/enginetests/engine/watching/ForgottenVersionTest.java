@@ -23,7 +23,7 @@ class ForgottenVersionTest {
         try (var world = new World()) {
             world.start(Operator.named("greeter")
                     .crd(Crd.hub(World.GREETING))
-                    .controller(Controller.of(World.GREETING).reconcile(seen -> Plan.of(new GreetingStatus(1)))));
+                    .controller(Controller.of(World.GREETING).reconcile(_ -> Plan.of(new GreetingStatus(1)))));
             world.greet("hello", "one");
             world.settle("hello");
             world.server.compact();

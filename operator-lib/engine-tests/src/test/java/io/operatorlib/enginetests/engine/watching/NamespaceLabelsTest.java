@@ -25,7 +25,7 @@ class NamespaceLabelsTest {
             .namespacesWithLabel("example.com/team", "web")
             .controller(Controller.of(World.GREETING)
                     .owns(V1ConfigMap.class)
-                    .polls(Boolean.class, Duration.ofMinutes(1), seen -> polls.incrementAndGet() > 0)
+                    .polls(Boolean.class, Duration.ofMinutes(1), _ -> polls.incrementAndGet() > 0)
                     .reconcile(seen -> Plan.of(new World.GreetingStatus(1))
                             .apply(new V1ConfigMap()
                                     .metadata(seen.childMeta("page"))

@@ -215,7 +215,7 @@ class OtherKindsTest {
             world.start(Operator.named("greeter")
                     .namespaces(List.of("default", "kube-system"))
                     .controller(Controller.of(World.GREETING)
-                            .watches(MONITOR, (greeting, any) -> true)
+                            .watches(MONITOR, (_, _) -> true)
                             .reconcile(seen -> Plan.of(new GreetingStatus(
                                             seen.watched(MONITOR).size()))
                                     .apply(MONITOR.object(new V1ObjectMeta().name("all"), Map.of("spec", Map.of()))))));
@@ -239,8 +239,8 @@ class OtherKindsTest {
                         .watches(
                                 UntypedKind.of("cert-manager.io/v1", "ClusterIssuer")
                                         .clusterScoped(),
-                                any -> Set.of())
-                        .reconcile(seen -> Plan.withoutStatus()))
+                                _ -> Set.of())
+                        .reconcile(_ -> Plan.withoutStatus()))
                 .rbacManifests();
         assertThat(roles)
                 .contains("- apiGroups: [\"post.example.com\"]\n  resources: [cards]\n  verbs: [get, list, watch]")
@@ -255,7 +255,7 @@ class OtherKindsTest {
         var controller = Controller.of(World.GREETING)
                 .owns(UntypedKind.of("a.example.com/v1", "Redis", "redis"))
                 .owns(ModelKind.of(OtherKinds.Letter.class, "b.example.com/v1", "Card", "mail"))
-                .reconcile(seen -> Plan.withoutStatus());
+                .reconcile(_ -> Plan.withoutStatus());
 
         assertThat(Operator.named("greeter").controller(controller).rbacManifests())
                 .contains("[redis]", "[mail]");

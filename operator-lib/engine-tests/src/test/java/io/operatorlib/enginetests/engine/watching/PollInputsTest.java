@@ -118,7 +118,7 @@ class PollInputsTest {
 
     @Test
     void anEditIsReconciledThoughTheAnswerIsTheSame() {
-        start(from -> "same");
+        start(_ -> "same");
         seen.clear();
 
         edit("two", MOMENT);
@@ -210,7 +210,7 @@ class PollInputsTest {
     @Test
     void aFailedPollIsRepeatedWhenAWatchedSecretArrivesEvenWhileItRuns() {
         expectsFailedPolls = true;
-        start(Controller.of(World.GREETING).watches(V1Secret.class, (greeting, secret) -> true), from -> {
+        start(Controller.of(World.GREETING).watches(V1Secret.class, (_, _) -> true), from -> {
             world.schedulerOfOperator().sleep(Duration.ofSeconds(2));
             return password(from.watched(V1Secret.class).get(1)).text();
         });
@@ -226,7 +226,7 @@ class PollInputsTest {
     @Test
     void aFailedPollIsRepeatedWhenAnotherPollHasSucceeded() {
         start(
-                Controller.of(World.GREETING).polls(Password.class, RARELY, from -> {
+                Controller.of(World.GREETING).polls(Password.class, RARELY, _ -> {
                     world.schedulerOfOperator().sleep(Duration.ofSeconds(1));
                     return new Password("token");
                 }),
@@ -244,8 +244,8 @@ class PollInputsTest {
                         .polls(
                                 Password.class,
                                 Duration.ofMillis(200),
-                                from -> new Password("token " + counter.incrementAndGet())),
-                from -> {
+                                _ -> new Password("token " + counter.incrementAndGet())),
+                _ -> {
                     throw new IllegalStateException("down");
                 });
 

@@ -43,7 +43,7 @@ class ReadsTest {
                                 .map(ReadsTest::password)
                                 .orElseThrow(() -> new IllegalStateException(
                                         "there is no Secret " + from.spec().text())))
-                .handles(Login.class, (login, from, context) -> {})
+                .handles(Login.class, (_, _, _) -> {})
                 .reconcile(from -> {
                     var password = from.externalState(Password.class);
                     seen.add(password);

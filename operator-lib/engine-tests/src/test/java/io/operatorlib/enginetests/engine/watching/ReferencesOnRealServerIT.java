@@ -91,7 +91,7 @@ class ReferencesOnRealServerIT {
                 .reads(
                         V1Secret.class,
                         Length.class,
-                        seen -> Duration.ofHours(1), // so only the watch can show a change
+                        _ -> Duration.ofHours(1), // so only the watch can show a change
                         (seen, secrets) -> new Length(secrets.apply(
                                         SecretsWorld.named(seen.resource()).name())
                                 .map(secret -> SecretsWorld.password(secret).length())

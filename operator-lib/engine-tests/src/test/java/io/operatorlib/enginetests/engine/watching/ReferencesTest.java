@@ -306,7 +306,7 @@ class ReferencesTest {
                 .references(
                         Selection.of(V1Secret.class).withLabel("for", "us").transform(Length.class, Length::of),
                         greeting -> Set.of(SecretsWorld.named(greeting)))
-                .references(V1Namespace.class, greeting -> Set.of(new ResourceKey("", "default")))
+                .references(V1Namespace.class, _ -> Set.of(new ResourceKey("", "default")))
                 .reconcile(seen -> Plan.of(new GreetingStatus(seen.watched(Length.class).stream()
                                 .mapToInt(Length::value)
                                 .sum()
@@ -396,7 +396,7 @@ class ReferencesTest {
     @Test
     void aClusterScopedResourceHasNoLocalSecrets() {
         assertThatThrownBy(() ->
-                        Controller.of(World.GREETING.clusterScoped()).referencesLocal(V1Secret.class, any -> Set.of()))
+                        Controller.of(World.GREETING.clusterScoped()).referencesLocal(V1Secret.class, _ -> Set.of()))
                 .hasMessageContaining("use references");
     }
 

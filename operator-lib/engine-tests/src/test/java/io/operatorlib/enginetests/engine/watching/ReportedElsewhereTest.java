@@ -126,7 +126,7 @@ class ReportedElsewhereTest {
     void itWorksAgainAfterItsPermissionsWereRevokedForAnHour(int code) {
         world.greet("hello", "a");
         var process = start("first", operator(World.GREETING));
-        var revoked = new ApiFault.Refuse(request -> true, code, "Revoked", Duration.ZERO);
+        var revoked = new ApiFault.Refuse(_ -> true, code, "Revoked", Duration.ZERO);
 
         process.begin(revoked);
         world.sim.pass(Duration.ofHours(1));
@@ -210,7 +210,7 @@ class ReportedElsewhereTest {
                 .crd(Crd.hub(World.GREETING))
                 .namespaces(List.of("default"))
                 .controller(Controller.of(World.GREETING)
-                        .watches(settings, (greeting, map) -> true)
+                        .watches(settings, (_, _) -> true)
                         .reconcile(seen -> Plan.of(new GreetingStatus(
                                 seen.watched(V1ConfigMap.class).size()))));
         assertThat(operator.rbacManifests().split("---", -1))

@@ -78,7 +78,7 @@ class SelectionTest {
         try (var world = new World()) {
             var seenPages = new ArrayList<List<Page>>();
             world.start(Controller.of(World.GREETING)
-                    .watches(Selection.of(V1ConfigMap.class).transform(Page.class, Page::of), (greeting, page) -> true)
+                    .watches(Selection.of(V1ConfigMap.class).transform(Page.class, Page::of), (_, _) -> true)
                     .reconcile(seen -> {
                         seenPages.add(seen.watched(Page.class));
                         return Plan.of(new GreetingStatus(0));
@@ -182,7 +182,7 @@ class SelectionTest {
             world.sim.pass(World.SOON);
             assertThat(told)
                     .hasSize(10)
-                    .allSatisfy((name, secrets) -> assertThat(secrets).hasSize(1));
+                    .allSatisfy((_, secrets) -> assertThat(secrets).hasSize(1));
         }
     }
 

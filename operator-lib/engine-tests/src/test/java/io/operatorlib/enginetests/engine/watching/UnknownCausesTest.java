@@ -42,7 +42,7 @@ class UnknownCausesTest {
     }
 
     private void start(Controller<GreetingSpec, GreetingStatus> controller) {
-        world.start(controller.handles(Touch.class, (act, seen, context) -> {}).reconcile(seen -> {
+        world.start(controller.handles(Touch.class, (_, _, _) -> {}).reconcile(seen -> {
             causes.add(seen.whyUnknown(Answer.class));
             var plan = Plan.of(new GreetingStatus(1));
             boolean now = touch && seen.externalState(Answer.class).known().isPresent();
@@ -54,7 +54,7 @@ class UnknownCausesTest {
     }
 
     private void startPolling() {
-        start(Controller.of(World.GREETING).polls(Answer.class, Duration.ofSeconds(10), seen -> source.call()));
+        start(Controller.of(World.GREETING).polls(Answer.class, Duration.ofSeconds(10), _ -> source.call()));
     }
 
     private Optional<Cause> later() {
@@ -124,7 +124,7 @@ class UnknownCausesTest {
                 .reads(
                         V1Secret.class,
                         Answer.class,
-                        (seen, secrets) -> withoutKey(secrets.apply("login").orElseThrow())));
+                        (_, secrets) -> withoutKey(secrets.apply("login").orElseThrow())));
         assertThat(later().map(Cause::type)).contains(Cause.Type.NOT_FOUND);
 
         world.post("/api/v1/namespaces/default/secrets", "{'metadata':{'name':'login'}}");

@@ -86,7 +86,7 @@ class WatchesTest {
             world.start(Controller.of(World.GREETING)
                     .watches(
                             V1ConfigMap.class,
-                            (greeting, map) -> map.getMetadata().getName().equals("shared"))
+                            (_, map) -> map.getMetadata().getName().equals("shared"))
                     .reconcile(WatchesTest::count));
             for (int i = 0; i < 20; i++) {
                 world.greet("hello-" + i, "a");

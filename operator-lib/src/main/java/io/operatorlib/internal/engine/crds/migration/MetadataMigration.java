@@ -62,7 +62,7 @@ public final class MetadataMigration {
     public MetadataMigration(
             KubeApi api, Scheduler scheduler, String fieldManager, MigrationScope scope, InstalledCrds crds) {
         this.crds = crds;
-        this.client = new KubeClient(api, new KindDiscovery(api, List.of()), any -> true);
+        this.client = new KubeClient(api, new KindDiscovery(api, List.of()), _ -> true);
         this.scheduler = scheduler;
         this.requests = new PacedRequests(scheduler);
         this.fieldManager = fieldManager;
@@ -106,7 +106,7 @@ public final class MetadataMigration {
             complete &= migrate(
                     query,
                     retired::inOwnerReferences,
-                    child -> Optional.empty(),
+                    _ -> Optional.empty(),
                     child -> patchOwners(query.kind(), child, retired.migrateOwnerReferences(child)));
         }
         if (complete && retired.anyListed()) {

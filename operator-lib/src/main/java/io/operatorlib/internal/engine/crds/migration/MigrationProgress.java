@@ -34,7 +34,7 @@ record MigrationProgress(String to, long generation, String next, int refused, l
                     (int) Json.number(0, json, "refused"),
                     Json.number(0, json, "done"));
             return known.to.equals(to) && known.isValidFor(crd) ? Optional.of(known) : Optional.empty();
-        } catch (CodecException e) {
+        } catch (CodecException _) {
             return Optional.empty();
         }
     }

@@ -26,8 +26,7 @@ public record MigrationScope(
         List<String> namespaces,
         Map<String, String> namespaceLabels,
         Function<KindRef, Optional<Conversion<?, ?>>> conversions) {
-    public static final MigrationScope NONE =
-            new MigrationScope(List.of(), List.of(), Map.of(), hub -> Optional.empty());
+    public static final MigrationScope NONE = new MigrationScope(List.of(), List.of(), Map.of(), _ -> Optional.empty());
 
     /** The watched namespaces; one empty name for all. */
     List<String> findNamespaces(KubeClient client) {

@@ -86,7 +86,7 @@ public record Migrations(CrdRegistration own, MigrationScope scope, InstalledCrd
                 if (!migration.attempt().run()) {
                     left.add(migration);
                 }
-            } catch (LeadershipLostException e) {
+            } catch (LeadershipLostException _) {
                 return List.of(); // the next leader continues
             } catch (ApiException | KubeApi.NoReplyException | CodecException e) {
                 LOG.warn(

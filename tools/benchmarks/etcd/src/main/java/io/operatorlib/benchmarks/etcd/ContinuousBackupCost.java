@@ -172,7 +172,7 @@ public final class ContinuousBackupCost {
                     .filter(line -> line.startsWith("VmHWM"))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
                     .sum();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0;
         }
     }
@@ -226,7 +226,7 @@ public final class ContinuousBackupCost {
             IntStream.range(0, EVENTS_PER_REVISION)
                     .forEach(index ->
                             puts.addSuccessBuilder().setRequestPut(newPut(number * EVENTS_PER_REVISION + index)));
-            var unused = keys().txn(puts.build());
+            var _ = keys().txn(puts.build());
         }
 
         /** Returns the number of puts. */
@@ -235,7 +235,7 @@ public final class ContinuousBackupCost {
             var count = new AtomicInteger();
             var client = Executors.callable(() -> {
                 while (end - System.nanoTime() > 0) {
-                    var unused = keys().put(newPut(count.incrementAndGet()));
+                    var _ = keys().put(newPut(count.incrementAndGet()));
                 }
             });
             var threads = Executors.newFixedThreadPool(CLIENTS);

@@ -52,7 +52,7 @@ final class DelayingProxy implements AutoCloseable {
                 threads.execute(() -> forward(client, server));
                 threads.execute(() -> forward(server, client));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the proxy was closed, or the server is gone, which the client reports
         }
     }
@@ -72,9 +72,9 @@ final class DelayingProxy implements AutoCloseable {
                 }
                 to.getOutputStream().write(bytes, 0, size);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // one side has closed the connection
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

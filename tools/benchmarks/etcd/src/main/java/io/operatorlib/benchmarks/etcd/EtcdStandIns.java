@@ -63,7 +63,7 @@ final class EtcdStandIns implements AutoCloseable {
                 .filter(member -> member.getName().equals(Json.key(pod).name()))
                 .forEach(member -> header.setMemberId(member.getID()));
         vertx.createHttpServer()
-                .requestHandler(request -> request.endHandler(end -> answer(request, header.build(), members)))
+                .requestHandler(request -> request.endHandler(_ -> answer(request, header.build(), members)))
                 .listen(EtcdCluster.CLIENT_PORT, address)
                 .await();
     }

@@ -163,7 +163,7 @@ public final class ManyClusters {
                         ListQuery.all(kind),
                         resource -> EtcdAdmin.readiness(resource)
                                 .filter(ready -> Json.text(ready, "status").startsWith(status))
-                                .ifPresent(ready -> found.incrementAndGet()));
+                                .ifPresent(_ -> found.incrementAndGet()));
         return found.get();
     }
 

@@ -137,7 +137,7 @@ public final class Measurements {
                 Duration time = replaceMember(loss);
                 System.out.println("round " + round + ", " + loss + ": " + Teller.seconds(time));
                 if (round > 0) { // the first round warms the JVMs up
-                    times.computeIfAbsent(loss, any -> new ArrayList<>()).add(time);
+                    times.computeIfAbsent(loss, _ -> new ArrayList<>()).add(time);
                 }
             }
         }
@@ -220,7 +220,7 @@ public final class Measurements {
             String line = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
             List<String> words = List.of(line.split("\0", -1));
             return words.get(0).endsWith("/java") && words.contains(LocalPrograms.OPERATOR);
-        } catch (IOException ended) {
+        } catch (IOException _) {
             return false;
         }
     }

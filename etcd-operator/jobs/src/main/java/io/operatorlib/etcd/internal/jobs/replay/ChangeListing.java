@@ -25,7 +25,7 @@ public final class ChangeListing {
     public static StoredChanges read(SnapshotStore store, String cluster, Listing listing) {
         var folders = new TreeSet<>(StoredChanges.locateFolders(cluster, listing));
         // a policy may permit only the folders of single backups
-        var unused = findDenial(() -> folders.addAll(store.listFolders(ObjectKeys.locateChanges(cluster))));
+        var _ = findDenial(() -> folders.addAll(store.listFolders(ObjectKeys.locateChanges(cluster))));
         var stored = new StoredChanges(
                 cluster, listing, new ArrayList<>(), new HashSet<>(), new TreeMap<>(), new TreeMap<>());
         for (String folder : folders) {
@@ -38,7 +38,7 @@ public final class ChangeListing {
     private static void add(String folder, SnapshotStore.Item item, StoredChanges stored) {
         Histories.Break.parse(item.key())
                 .ifPresent(found -> stored.breaks()
-                        .computeIfAbsent(folder, any -> new HashSet<>())
+                        .computeIfAbsent(folder, _ -> new HashSet<>())
                         .add(found));
         Segment.parse(item.key()).ifPresent(segment -> {
             stored.segments().add(segment);

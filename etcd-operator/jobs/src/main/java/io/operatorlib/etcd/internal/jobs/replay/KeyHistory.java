@@ -114,7 +114,7 @@ final class KeyHistory implements AutoCloseable {
             partition.read((name, place) -> {
                 if (decodeNumber(place) <= at) {
                     int number = ByteBuffer.wrap(place).getInt(Long.BYTES);
-                    last.compute(ByteBuffer.wrap(name), (any, before) -> number < 0 ? null : number);
+                    last.compute(ByteBuffer.wrap(name), (_, _) -> number < 0 ? null : number);
                 }
             });
             last.values().forEach(current::set);

@@ -37,7 +37,7 @@ record Preview(FetchCommand fetch, SegmentSource source) {
             boolean needed = reached < point.revision() && segment.after() <= reached && segment.last() > reached;
             if (needed
                     && (!ObjectKeys.isEncrypted(segment.key())
-                            || locks.computeIfAbsent(segment.folder(), any -> findLock(segment))
+                            || locks.computeIfAbsent(segment.folder(), _ -> findLock(segment))
                                     .isEmpty())) {
                 reached = segment.last();
             }
@@ -49,10 +49,10 @@ record Preview(FetchCommand fetch, SegmentSource source) {
 
     private Optional<SnapshotException> findLock(Segment segment) {
         try {
-            source.read(segment, entry -> {});
+            source.read(segment, _ -> {});
             return Optional.empty();
         } catch (SnapshotException e) {
-            return Optional.of(e).filter(any -> e.reason() == SnapshotException.Reason.KeyMissing);
+            return Optional.of(e).filter(_ -> e.reason() == SnapshotException.Reason.KeyMissing);
         }
     }
 }

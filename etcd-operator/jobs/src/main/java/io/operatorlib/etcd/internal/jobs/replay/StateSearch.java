@@ -74,7 +74,7 @@ final class StateSearch {
     }
 
     void read(Segment segment, Consumer<LogEntry> each) {
-        SegmentSource.of(store, arguments.readEncoding(), progress, key -> Optional.empty())
+        SegmentSource.of(store, arguments.readEncoding(), progress, _ -> Optional.empty())
                 .read(segment, each);
     }
 

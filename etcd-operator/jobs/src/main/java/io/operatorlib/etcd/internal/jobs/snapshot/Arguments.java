@@ -164,7 +164,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
     public Optional<Instant> findTime(String name) {
         try {
             return find(name).map(Instant::parse);
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             throw usage(name + " is a time with its zone such as 2026-12-24T14:07:30Z, not \"" + get(name) + "\"");
         }
     }
@@ -202,7 +202,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
                         if (number > 0) {
                             return OptionalInt.of(number);
                         }
-                    } catch (NumberFormatException e) {
+                    } catch (NumberFormatException _) {
                         // reported below
                     }
                     throw usage(name + " is a whole number above 0, not \"" + value + "\"");
@@ -242,7 +242,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
                         .orElse(null),
                 find("--s3-region").orElse(null),
                 has("--s3-path-style"),
-                find("--s3-encryption").or(() -> kmsKeyId.map(key -> "aws:kms")).orElse(null),
+                find("--s3-encryption").or(() -> kmsKeyId.map(_ -> "aws:kms")).orElse(null),
                 kmsKeyId.orElse(null),
                 find("--store-ca").map(Path::of).orElse(null),
                 find("--proxy").orElse(null),
@@ -258,7 +258,7 @@ public record Arguments(String command, Map<String, String> options, Map<String,
             if (address.getHost() != null && Set.of("http", "https").contains(String.valueOf(address.getScheme()))) {
                 return address;
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             // reported below
         }
         throw usage(name + " is a URL such as http://HOST:PORT, not \"" + url + "\"");

@@ -150,7 +150,7 @@ public final class Catalog {
     boolean hasChanges(String owner) {
         var found = new AtomicBoolean();
         try {
-            store.scan(ObjectKeys.locateChanges(cluster, owner), item -> found.set(true));
+            store.scan(ObjectKeys.locateChanges(cluster, owner), _ -> found.set(true));
         } catch (SnapshotException e) {
             // snapshots need only the permission to list their own folder
             if (e.reason() != Reason.AccessDenied) {

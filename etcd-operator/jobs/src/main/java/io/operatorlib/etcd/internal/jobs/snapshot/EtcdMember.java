@@ -170,13 +170,13 @@ public final class EtcdMember implements AutoCloseable {
     /** A quorum read returns when the member has applied all that is committed. */
     private void catchUp(Channel asked) {
         try {
-            var unused = KVGrpc.newBlockingStub(asked)
+            var _ = KVGrpc.newBlockingStub(asked)
                     .withDeadlineAfter(CATCH_UP)
                     .range(RangeRequest.newBuilder()
                             .setKey(ByteString.copyFromUtf8("health"))
                             .setCountOnly(true)
                             .build());
-        } catch (StatusRuntimeException e) {
+        } catch (StatusRuntimeException _) {
             // without a quorum, or with an alarm, the member may still have the revision
         }
     }

@@ -83,7 +83,7 @@ public record EtcdSource(EtcdMember member, List<EtcdMember> all, int voters) im
                 if (url.getHost() != null) {
                     urls.add(new URI(given.getScheme(), null, url.getHost(), url.getPort(), null, null, null));
                 }
-            } catch (URISyntaxException e) {
+            } catch (URISyntaxException _) {
                 System.err.println("the member list has the client URL " + text + ", which is not used");
             }
         }

@@ -198,7 +198,7 @@ public final class FetchCommand {
     public void requireUsable(Snapshot snapshot) {
         check(snapshot.key(), snapshot.manifest());
         if (ObjectKeys.isEncrypted(snapshot.key())) {
-            var unused = readKeys(store.url(snapshot.key()), snapshot.manifest().keys());
+            var _ = readKeys(store.url(snapshot.key()), snapshot.manifest().keys());
         }
     }
 
@@ -285,7 +285,7 @@ public final class FetchCommand {
         var parts = version.split("[.-]", 3);
         try {
             return new int[] {Integer.parseInt(parts[0]), Integer.parseInt(parts[1])};
-        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
+        } catch (NumberFormatException | ArrayIndexOutOfBoundsException _) {
             throw Arguments.usage("not a version such as 3.6: \"" + version + "\"");
         }
     }

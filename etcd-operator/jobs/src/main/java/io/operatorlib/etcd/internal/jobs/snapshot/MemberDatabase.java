@@ -57,7 +57,7 @@ public final class MemberDatabase {
                 file.write(bytes, 0, length);
             };
             HashCode hash = read(store, key, progress, append);
-            if (!hash.equals(read(store, key, progress, (bytes, length) -> {}))) {
+            if (!hash.equals(read(store, key, progress, (_, _) -> {}))) {
                 throw new SnapshotException(
                         Reason.Damaged,
                         store.url(key)

@@ -138,7 +138,7 @@ final class MemberHashes {
                         given.getHash(),
                         given.getCompactRevision(),
                         reply.changes().upTo(keys.revision()));
-                members.computeIfAbsent(hash, any -> new ArrayList<>()).add(reply.member());
+                members.computeIfAbsent(hash, _ -> new ArrayList<>()).add(reply.member());
             }
         }
         return new Answers(members, round.problems());

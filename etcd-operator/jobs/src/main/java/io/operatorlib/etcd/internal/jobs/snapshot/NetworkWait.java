@@ -40,7 +40,7 @@ final class NetworkWait {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), (int) STEP.toMillis());
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -37,7 +37,7 @@ final class WriteAheadLog {
             }
             try {
                 add(UnknownFieldSet.parseFrom(file.readNBytes((int) length)));
-            } catch (InvalidProtocolBufferException e) {
+            } catch (InvalidProtocolBufferException _) {
                 return;
             }
             file.readNBytes(Math.floorMod(-length, Long.BYTES));

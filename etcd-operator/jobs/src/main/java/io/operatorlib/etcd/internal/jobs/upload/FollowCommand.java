@@ -75,7 +75,7 @@ public final class FollowCommand {
         String owner = arguments.find("--owner").orElse(SaveCommand.COMMAND);
         Supplier<Encoding> encodings = arguments::readEncoding;
         // wrong options end the program now, not in the first snapshot
-        var unused = List.of(
+        var _ = List.of(
                 encodings.get(),
                 arguments.store(ofSnapshots),
                 arguments.number("--keep"),
@@ -84,7 +84,7 @@ public final class FollowCommand {
         Runnable snapshot = () -> {
             ofSnapshots.limit(arguments.timeout());
             // the keeper deletes the changes
-            var result = SaveCommand.run(arguments.with("--extra", "true"), ofSnapshots, (store, saved, of) -> {});
+            var result = SaveCommand.run(arguments.with("--extra", "true"), ofSnapshots, (_, _, _) -> {});
             LOG.info("stored a snapshot result=" + result);
         };
         spool = new Spool(Path.of(System.getProperty("java.io.tmpdir")), Spool.MAX_BYTES, encodings);
@@ -177,7 +177,7 @@ public final class FollowCommand {
         try {
             progress.check();
             return Thread.currentThread().isInterrupted();
-        } catch (SnapshotException e) {
+        } catch (SnapshotException _) {
             return true;
         }
     }
@@ -193,7 +193,7 @@ public final class FollowCommand {
                 },
                 "uploader-" + task);
         thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((dead, thrown) -> crash.compareAndSet(null, thrown));
+        thread.setUncaughtExceptionHandler((_, thrown) -> crash.compareAndSet(null, thrown));
         thread.start();
         return thread;
     }

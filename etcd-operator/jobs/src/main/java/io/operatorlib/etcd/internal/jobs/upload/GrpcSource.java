@@ -160,7 +160,7 @@ final class GrpcSource implements Source {
                 if (MemberConnection.clusterOf(header).equals(clusterId)) {
                     available.putIfAbsent(header.getMemberId(), connect(endpoint));
                 }
-            } catch (SnapshotException e) {
+            } catch (SnapshotException _) {
                 close(endpoint);
             }
         }

@@ -241,7 +241,7 @@ final class Inventory {
         return Streams.concat(
                         snapshots.stream().map(Manifest::keys),
                         segments.keySet().stream().map(segment -> keysAt(segment.until())),
-                        present.stream().filter(any -> partial).map(List::of))
+                        present.stream().filter(_ -> partial).map(List::of))
                 .filter(set -> !set.isEmpty())
                 .distinct()
                 .toList();

@@ -166,7 +166,7 @@ final class Keeper {
         }
         inventory.endListing(own.stream().map(Snapshot::manifest).toList(), keys, partial);
         listing.passedOver()
-                .filter(any -> !partial)
+                .filter(_ -> !partial)
                 .ifPresent(text -> LOG.warning("no segment is deleted cause=" + text));
         retentionIsDue = !own.isEmpty() && Retention.isCertain(listing, own.get(0));
     }

@@ -104,7 +104,7 @@ record Notes(SnapshotStore store, String folder) {
             return store.get(key)
                     .map(json -> new Gson().fromJson(new String(json, StandardCharsets.UTF_8), String[].class))
                     .map(values -> Stream.of(values).filter(Objects::nonNull).toList());
-        } catch (JsonParseException e) {
+        } catch (JsonParseException _) {
             return Optional.empty();
         }
     }

@@ -76,7 +76,7 @@ final class RecordingWriter implements AutoCloseable {
         state.keySet().removeIf(key -> key.startsWith(deletedPrefix));
         written.forEach(key -> state.compute(
                 key,
-                (any, old) -> new Value(
+                (_, old) -> new Value(
                         text,
                         lease,
                         granted.getOrDefault(lease, 0L),

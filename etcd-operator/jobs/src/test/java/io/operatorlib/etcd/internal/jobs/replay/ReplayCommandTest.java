@@ -104,7 +104,7 @@ final class ReplayCommandTest {
         try (var in = new DatabaseReader(output.resolve("db"))) {
             in.read(
                     "key",
-                    (key, value) -> keys.add(KeyValue.parseFrom(value).getKey().toStringUtf8()));
+                    (_, value) -> keys.add(KeyValue.parseFrom(value).getKey().toStringUtf8()));
         }
         return keys;
     }

@@ -100,7 +100,7 @@ final class RestoreChoicePropertyTest {
         try (var in = new DatabaseReader(folder.resolve("restored"))) {
             in.read(
                     "key",
-                    (key, value) -> keys.add(KeyValue.parseFrom(value).getKey().toStringUtf8()));
+                    (_, value) -> keys.add(KeyValue.parseFrom(value).getKey().toStringUtf8()));
         }
         assertThat(keys)
                 .as(story)

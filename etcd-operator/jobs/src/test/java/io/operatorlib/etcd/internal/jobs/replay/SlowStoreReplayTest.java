@@ -53,7 +53,7 @@ final class SlowStoreReplayTest {
         var stored = ChangeListing.read(store, "shop/db", new Catalog(store, "shop/db").list());
         var latest = new StateRequest(
                 StateRequest.Relative.LATEST, Optional.empty(), Optional.empty(), List.of(), false, false);
-        var point = RestoreChoice.of(stored, latest, (segment, each) -> {})
+        var point = RestoreChoice.of(stored, latest, (_, _) -> {})
                 .orElseThrow()
                 .replay()
                 .orElseThrow();

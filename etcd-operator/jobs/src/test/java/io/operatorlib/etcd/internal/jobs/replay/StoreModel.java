@@ -104,7 +104,7 @@ record StoreModel(
                 .toList();
         var owners = candidates.stream().map(Snapshot::backup).toList();
         return candidates.stream()
-                .reduce((older, newer) -> newer)
+                .reduce((_, newer) -> newer)
                 .filter(newest -> changes.stream()
                         .noneMatch(any ->
                                 owners.contains(any.backup()) && any.last() > newest.revision() - RECENT_REVISIONS))

@@ -27,7 +27,7 @@ class CatalogTest {
         files.put("shop/db/20300101T000000.000Z" + Manifest.SNAPSHOT, new byte[1]);
         var later = files.list("shop/db").get(0).modified().plus(Duration.ofDays(2));
         var denied = new SnapshotException(SnapshotException.Reason.AccessDenied, "denied");
-        var store = Reflection.newProxy(SnapshotStore.class, (proxy, method, arguments) -> {
+        var store = Reflection.newProxy(SnapshotStore.class, (_, method, arguments) -> {
             if (method.getName().equals("deleteUnfinished")) {
                 throw denied;
             }

@@ -50,7 +50,7 @@ final class FaultyProxy implements AutoCloseable {
         var thread = new Thread(() -> {
             try {
                 task.run();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // one of the sides has closed the connection
             }
         });

@@ -189,7 +189,7 @@ final class SnapshotMishapsIT {
     @Test
     void theLineEndsThatEchoLeavesInASecretAreNoPartOfTheCredentials() {
         var environment = new TreeMap<>(S3Server.CREDENTIALS);
-        environment.replaceAll((name, value) -> value + "\n");
+        environment.replaceAll((_, value) -> value + "\n");
         environment.put("AWS_REGION", "us-east-1\r\n");
         assertThat(saveOnS3(environment, "s3://backups/line-ends").reason()).startsWith("success");
     }

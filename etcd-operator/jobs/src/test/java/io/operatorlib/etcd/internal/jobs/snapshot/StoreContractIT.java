@@ -148,7 +148,7 @@ final class StoreContractIT {
         try (var job = new StoreJob(stores, kind)) {
             job.secret.replace("AWS_SECRET_ACCESS_KEY", "d3Jvbmc=");
             job.secret.replace("AZURE_STORAGE_KEY", "d3Jvbmc=");
-            job.secret.computeIfPresent("credentials.json", (name, key) -> key.replace("tester@", "nobody@"));
+            job.secret.computeIfPresent("credentials.json", (_, key) -> key.replace("tester@", "nobody@"));
             Files.writeString(job.file(job.bucket), "a volume has no credentials, but its path can be wrong");
 
             for (String command : List.of("save", "list", "fetch")) {

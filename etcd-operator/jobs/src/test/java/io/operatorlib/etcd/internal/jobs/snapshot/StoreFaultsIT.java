@@ -34,7 +34,7 @@ final class StoreFaultsIT {
             assertThat(job.run("fetch", "--or-file").text("message"))
                     .contains("no snapshot of shop/db", job.target(), "403");
 
-            job.front.answer(call -> true, job.error(403, "AccessDenied"));
+            job.front.answer(_ -> true, job.error(403, "AccessDenied"));
             assertThat(job.run("fetch", "--or-file", "--or-empty").reason()).isEqualTo("AccessDenied");
         }
     }

@@ -129,7 +129,7 @@ final class StoreFront implements AutoCloseable {
                 byte[] body = answer.get().body.getBytes(StandardCharsets.UTF_8);
                 reply(exchange, answer.get().status, body.length, new ByteArrayInputStream(body));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

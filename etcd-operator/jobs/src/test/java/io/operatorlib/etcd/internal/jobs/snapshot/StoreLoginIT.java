@@ -172,7 +172,7 @@ final class StoreLoginIT {
         return new BlobContainerClientBuilder()
                 .endpoint("https://127.0.0.1:1/" + StoreEmulator.AZURE_ACCOUNT + "/" + StoreEmulator.BUCKET)
                 .credential(new StorageSharedKeyCredential(StoreEmulator.AZURE_ACCOUNT, StoreEmulator.AZURE_KEY))
-                .httpClient(request -> Mono.empty()) // signing sends nothing
+                .httpClient(_ -> Mono.empty()) // signing sends nothing
                 .buildClient()
                 .generateSas(values);
     }

@@ -115,7 +115,7 @@ final class FollowIT {
 
     private long change(EtcdServer etcd) {
         return IntStream.range(0, 20)
-                .mapToLong(count -> etcd.change(random, 300))
+                .mapToLong(_ -> etcd.change(random, 300))
                 .max()
                 .orElseThrow();
     }
@@ -194,9 +194,9 @@ final class FollowIT {
             try (var uploader = follow(etcd.url())) {
                 uploader.awaitStored(1);
                 etcd.requirePassword("secret");
-                uploader.await(report -> countSnapshots() > 1);
+                uploader.await(_ -> countSnapshots() > 1);
                 etcdctl(etcd, root, "user", "add", "anna", "--no-password");
-                uploader.await(report -> replay("latest").exitCode() == 0
+                uploader.await(_ -> replay("latest").exitCode() == 0
                         && read(work.resolve("replayed.db")).contains("anna"));
                 etcdctl(etcd, root, "put", "last", "value");
                 uploader.awaitReceived(3);
@@ -268,8 +268,7 @@ final class FollowIT {
         try (var etcd = startEtcd("--quota-backend-bytes=8000000")) {
             try (var uploader = follow(etcd.url())) {
                 uploader.awaitStored(1);
-                assertThatThrownBy(() ->
-                                IntStream.range(0, 1000).forEach(count -> etcd.put("large", "x".repeat(500_000))))
+                assertThatThrownBy(() -> IntStream.range(0, 1000).forEach(_ -> etcd.put("large", "x".repeat(500_000))))
                         .hasMessageContaining("database space exceeded");
                 long deleted = etcd.delete("large");
 
@@ -292,7 +291,7 @@ final class FollowIT {
                 uploader.awaitReceived(etcd.put("compared", "by the next uploader"));
             }
             IntStream.range(0, 5).forEach(count -> etcd.put("long" + count + "x".repeat(1_000_000), ""));
-            IntStream.range(0, 25).forEach(count -> etcd.put("long", "x".repeat(1_000_000)));
+            IntStream.range(0, 25).forEach(_ -> etcd.put("long", "x".repeat(1_000_000)));
             etcdctl(etcd, "del", "long", "--prefix"); // one revision of 5 MB
             try (var uploader = follow(etcd.url())) {
                 uploader.awaitReceived(etcd.revision());

@@ -59,7 +59,7 @@ final class UploaderRig implements AutoCloseable {
 
     private void start(long spoolBytes) {
         var inventory = new Inventory(ObjectKeys.locateChanges(CLUSTER, OWNER));
-        var session = new StoreSession(progress -> store);
+        var session = new StoreSession(_ -> store);
         spool = new Spool(folder, spoolBytes, () -> encoding);
         uploader = new Uploader(
                 new Follower(etcd, new StoredHistory(session, inventory, () -> encoding), spool, clock),

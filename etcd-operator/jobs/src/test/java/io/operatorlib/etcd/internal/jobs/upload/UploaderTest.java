@@ -271,7 +271,7 @@ final class UploaderTest {
         etcd.down = true;
         rig.idle(5);
         etcd.goBackTo(3);
-        IntStream.range(0, unseenWrites).forEach(count -> etcd.write());
+        IntStream.range(0, unseenWrites).forEach(_ -> etcd.write());
         if (restarted) {
             rig.restart(Spool.MAX_BYTES);
         }

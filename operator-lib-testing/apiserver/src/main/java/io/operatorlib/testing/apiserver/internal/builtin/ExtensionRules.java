@@ -174,7 +174,7 @@ final class ExtensionRules {
         String pem;
         try {
             pem = new String(Base64.getDecoder().decode(Json.string(spec, "request")), StandardCharsets.ISO_8859_1);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             pem = "";
         }
         if (!pem.contains("-----BEGIN CERTIFICATE REQUEST-----")) {

@@ -61,7 +61,7 @@ final class CelAddresses {
         try {
             url(text);
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }
@@ -72,7 +72,7 @@ final class CelAddresses {
             if (uri.isAbsolute() || text.startsWith("/")) {
                 return uri;
             }
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             // reported below with the server's message
         }
         throw new IllegalArgumentException(
@@ -103,7 +103,7 @@ final class CelAddresses {
         for (String pair : text(uri.getRawQuery()).split("&")) {
             if (!pair.isEmpty()) {
                 String[] parts = pair.split("=", 2);
-                query.computeIfAbsent(decoded(parts[0]), key -> new ArrayList<>())
+                query.computeIfAbsent(decoded(parts[0]), _ -> new ArrayList<>())
                         .add(parts.length == 2 ? decoded(parts[1]) : "");
             }
         }

@@ -211,7 +211,7 @@ final class CelFunctions {
     }
 
     private void declare(String name, CelOverloadDecl overload) {
-        declarations.computeIfAbsent(name, key -> new ArrayList<>()).add(overload);
+        declarations.computeIfAbsent(name, _ -> new ArrayList<>()).add(overload);
     }
 
     private void bind(String id, CelFunctionOverload body, List<CelType> types) {

@@ -185,7 +185,7 @@ public final class CelRule {
                 if (!text.isEmpty() && !text.contains("\n")) {
                     return text;
                 }
-            } catch (CelEvaluationException e) {
+            } catch (CelEvaluationException _) {
                 return otherwise();
             }
         }

@@ -61,7 +61,7 @@ public final class CelRules {
 
     /** The rules of a whole object; empty if its schema has none. Rules that do not compile are omitted. */
     public static Optional<CelRules> of(Schema schema) {
-        return Optional.ofNullable(of(schema, Path.ROOT, true, (at, why, rule) -> {}));
+        return Optional.ofNullable(of(schema, Path.ROOT, true, (_, _, _) -> {}));
     }
 
     /**

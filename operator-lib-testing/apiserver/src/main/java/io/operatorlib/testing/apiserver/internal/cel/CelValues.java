@@ -63,7 +63,7 @@ public final class CelValues {
                 case "duration" -> duration(text);
                 default -> text;
             };
-        } catch (IllegalArgumentException | DateTimeParseException e) {
+        } catch (IllegalArgumentException | DateTimeParseException _) {
             return text;
         }
     }

@@ -62,7 +62,7 @@ final class Authentication {
             return values(names, "CN").stream()
                     .findFirst()
                     .map(user -> Caller.user(user, values(names, "O").toArray(String[]::new)));
-        } catch (InvalidNameException e) {
+        } catch (InvalidNameException _) {
             return Optional.empty();
         }
     }

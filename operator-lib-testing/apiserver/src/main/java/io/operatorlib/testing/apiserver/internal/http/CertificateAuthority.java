@@ -73,7 +73,7 @@ public final class CertificateAuthority {
             other.checkValidity(Date.from(at));
             List<String> purposes = other.getExtendedKeyUsage();
             return purposes != null && purposes.contains(CLIENTS);
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

@@ -35,7 +35,7 @@ public final class DisconnectMonitor implements AutoCloseable {
                 }
                 Thread.sleep(LOOK_MILLIS);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             LOG.debug("closing failed reason={}", e.toString());
@@ -49,7 +49,7 @@ public final class DisconnectMonitor implements AutoCloseable {
         try {
             // the thread reads from the connection, which must be free for the next request
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -110,7 +110,7 @@ public final class ExecSession {
         }
         try {
             new ExecSession(client, announced(http), process, allowed.pods().keepsAbandonedCommands()).run();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             process.destroyForcibly();

@@ -71,7 +71,7 @@ final class HttpConnection {
             } catch (Malformed e) {
                 refuse(e);
                 return;
-            } catch (SocketTimeoutException e) {
+            } catch (SocketTimeoutException _) {
                 return;
             }
             handler.accept(exchange);
@@ -104,7 +104,7 @@ final class HttpConnection {
         String start;
         try {
             start = line(left);
-        } catch (EOFException e) {
+        } catch (EOFException _) {
             return Optional.empty();
         }
         String[] words = start.split(" ");
@@ -117,7 +117,7 @@ final class HttpConnection {
             if (colon <= 0) {
                 throw new Malformed(400, "400 Bad Request: malformed header");
             }
-            headers.computeIfAbsent(line.substring(0, colon).toLowerCase(Locale.ROOT), n -> new ArrayList<>())
+            headers.computeIfAbsent(line.substring(0, colon).toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
                     .add(line.substring(colon + 1).strip());
         }
         if (headers.getOrDefault("expect", List.of()).contains("100-continue")) {
@@ -127,7 +127,7 @@ final class HttpConnection {
         byte[] body = body(headers);
         try {
             return Optional.of(HttpRequest.of(words[0], words[1], headers, body));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw new Malformed(400, "400 Bad Request: malformed escape in the request target");
         }
     }
@@ -143,7 +143,7 @@ final class HttpConnection {
         long length;
         try {
             length = Long.parseLong(lengths.get(0));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new Malformed(400, "400 Bad Request: content length");
         }
         if (length < 0 || length > MAX_BODY_BYTES) {
@@ -164,7 +164,7 @@ final class HttpConnection {
             int length;
             try {
                 length = Integer.parseInt(size, 16);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 throw new Malformed(400, "400 Bad Request: chunk size");
             }
             if (length == 0) {
@@ -262,7 +262,7 @@ final class HttpConnection {
                 return socket.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate
                         ? Optional.of(certificate)
                         : Optional.empty();
-            } catch (SSLPeerUnverifiedException e) {
+            } catch (SSLPeerUnverifiedException _) {
                 return Optional.empty();
             }
         }
@@ -311,7 +311,7 @@ final class HttpConnection {
                     in.unread(next);
                 }
                 return next < 0;
-            } catch (SocketTimeoutException e) {
+            } catch (SocketTimeoutException _) {
                 return false;
             } catch (IOException e) {
                 LOG.debug("client disconnected reason={}", e.toString());

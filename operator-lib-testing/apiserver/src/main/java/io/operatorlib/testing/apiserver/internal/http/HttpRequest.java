@@ -41,7 +41,7 @@ public record HttpRequest(
                     String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
                     String value = equals < 0 ? "" : decoded(pair.substring(equals + 1));
                     query.put(name, value);
-                    repeated.computeIfAbsent(name, n -> new ArrayList<>()).add(value);
+                    repeated.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
                 }
             }
         }

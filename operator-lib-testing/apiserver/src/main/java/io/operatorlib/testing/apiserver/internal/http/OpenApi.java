@@ -114,7 +114,7 @@ final class OpenApi {
         Map<String, List<ServedKind>> groups = new TreeMap<>();
         for (ServedKind kind : kinds) {
             groups.computeIfAbsent(
-                            (kind.group().isEmpty() ? "api/" : "apis/") + kind.apiVersion(), p -> new ArrayList<>())
+                            (kind.group().isEmpty() ? "api/" : "apis/") + kind.apiVersion(), _ -> new ArrayList<>())
                     .add(kind);
         }
         Map<String, String> byPath = new TreeMap<>();

@@ -85,7 +85,7 @@ final class ProtobufBody {
             json.addProperty("apiVersion", apiVersion);
             read(new Wire(raw), message, json, 0);
             return json;
-        } catch (BufferUnderflowException | JsonParseException e) {
+        } catch (BufferUnderflowException | JsonParseException _) {
             throw new UnreadableException("the body is broken protobuf");
         }
     }

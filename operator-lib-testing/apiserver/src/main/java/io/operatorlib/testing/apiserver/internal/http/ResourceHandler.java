@@ -134,7 +134,7 @@ final class ResourceHandler {
     private static boolean isJson(String text) {
         try {
             return Json.parse(text).value().isJsonObject();
-        } catch (Json.MalformedException e) {
+        } catch (Json.MalformedException _) {
             return false;
         }
     }
@@ -200,7 +200,7 @@ final class ResourceHandler {
                     unsent = 0;
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -111,7 +111,7 @@ final class SpdyFrames {
             int first;
             try {
                 first = in.readInt();
-            } catch (EOFException e) {
+            } catch (EOFException _) {
                 return Optional.empty();
             }
             int second = in.readInt();

@@ -94,7 +94,7 @@ final class Autoscalers {
                 if (!text.isEmpty() && object.get(each.part()) instanceof JsonObject part) {
                     part.add(each.field(), Json.parse(text).value());
                 }
-            } catch (Json.MalformedException e) {
+            } catch (Json.MalformedException _) {
                 // a real server ignores such an annotation, too
             }
         });

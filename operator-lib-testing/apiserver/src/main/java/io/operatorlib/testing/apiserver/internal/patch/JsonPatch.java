@@ -109,7 +109,7 @@ public final class JsonPatch {
         try {
             int index = Integer.parseInt(token);
             return index <= last ? index : -1;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return -1;
         }
     }

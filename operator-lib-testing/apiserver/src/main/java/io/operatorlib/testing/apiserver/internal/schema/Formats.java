@@ -56,7 +56,7 @@ public final class Formats {
         table.put("hexcolor", like("^#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})$"));
         table.put("rgbcolor", like("^rgb\\(\\s*([0-9]{1,3}\\s*,\\s*){2}[0-9]{1,3}\\s*\\)$"));
         table.put("byte", Formats::isBase64);
-        table.put("password", text -> true);
+        table.put("password", _ -> true);
         table.put("date", Formats::isDate);
         table.put(
                 "duration",
@@ -123,7 +123,7 @@ public final class Formats {
         try {
             Base64.getDecoder().decode(text);
             return !text.isEmpty() && text.length() % 4 == 0;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }
@@ -132,7 +132,7 @@ public final class Formats {
         try {
             LocalDate.parse(text);
             return true;
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return false;
         }
     }

@@ -234,7 +234,7 @@ public final class ModelDecoder {
             if (text.length() % 4 == 0) {
                 return value;
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             // reported below with the server's message
         }
         int at = 0;

@@ -71,7 +71,7 @@ public final class ModelSchemas {
         };
         try {
             return Optional.of(Class.forName(MODELS + name));
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException _) {
             return Optional.empty();
         }
     }

@@ -70,7 +70,7 @@ public final class SchemaReader {
     private static @Nullable Pattern pattern(String text) {
         try {
             return text.isEmpty() ? null : Pattern.compile(text);
-        } catch (PatternSyntaxException e) {
+        } catch (PatternSyntaxException _) {
             return null;
         }
     }

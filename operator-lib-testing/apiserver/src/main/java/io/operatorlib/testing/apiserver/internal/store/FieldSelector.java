@@ -14,7 +14,7 @@ final class FieldSelector {
     private FieldSelector() {}
 
     static Predicate<JsonObject> parse(String text, ServedKind kind) {
-        Predicate<JsonObject> all = object -> true;
+        Predicate<JsonObject> all = _ -> true;
         for (String term : text.split(",")) {
             if (!term.isEmpty()) {
                 all = all.and(term(text, term, kind));

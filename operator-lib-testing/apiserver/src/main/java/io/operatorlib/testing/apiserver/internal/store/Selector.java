@@ -21,8 +21,8 @@ public record Selector(Predicate<JsonObject> labels, Predicate<JsonObject> field
         String labels = call.query("labelSelector");
         String fields = call.query("fieldSelector");
         return new Selector(
-                labels.isEmpty() ? object -> true : parseLabels(labels)::matches,
-                fields.isEmpty() ? object -> true : FieldSelector.parse(fields, kind),
+                labels.isEmpty() ? _ -> true : parseLabels(labels)::matches,
+                fields.isEmpty() ? _ -> true : FieldSelector.parse(fields, kind),
                 labels.isEmpty() && fields.isEmpty());
     }
 

@@ -58,7 +58,7 @@ public final class Store {
     record Lost() implements Read {}
 
     private Table table(String resource) {
-        return tables.computeIfAbsent(resource, name -> new Table(scheduler.gate()));
+        return tables.computeIfAbsent(resource, _ -> new Table(scheduler.gate()));
     }
 
     public synchronized long revision() {

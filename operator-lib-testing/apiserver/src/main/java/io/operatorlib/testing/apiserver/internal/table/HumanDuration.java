@@ -21,7 +21,7 @@ final class HumanDuration {
         }
         try {
             return of(Duration.between(Instant.parse(timestamp), now));
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return "<invalid>";
         }
     }

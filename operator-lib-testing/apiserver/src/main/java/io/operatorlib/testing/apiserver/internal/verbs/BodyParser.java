@@ -158,7 +158,7 @@ final class BodyParser {
     static JsonElement patch(Call call) {
         try {
             return Json.parse(call.request().body()).value();
-        } catch (Json.MalformedException e) {
+        } catch (Json.MalformedException _) {
             throw ApiError.badRequest("invalid JSON patch");
         }
     }

@@ -76,7 +76,7 @@ final class Deletion {
         private static long seconds(String text) {
             try {
                 return Long.parseLong(text);
-            } catch (NumberFormatException e) {
+            } catch (NumberFormatException _) {
                 throw ApiError.badRequest("gracePeriodSeconds is not a number: " + text);
             }
         }

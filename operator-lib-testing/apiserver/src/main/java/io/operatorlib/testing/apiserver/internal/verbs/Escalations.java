@@ -152,7 +152,7 @@ public final class Escalations {
                     ? "APIGroups:[\"" + one.group() + "\"], Resources:[\"" + one.resource() + "\"]"
                             + (one.name().isEmpty() ? "" : ", ResourceNames:[\"" + one.name() + "\"]")
                     : "NonResourceURLs:[\"" + one.path() + "\"]";
-            verbs.computeIfAbsent(target, any -> new ArrayList<>()).add(one.verb());
+            verbs.computeIfAbsent(target, _ -> new ArrayList<>()).add(one.verb());
         }
         return verbs.entrySet().stream()
                 .map(line -> "{" + line.getKey() + ", Verbs:" + quote(line.getValue()) + "}")

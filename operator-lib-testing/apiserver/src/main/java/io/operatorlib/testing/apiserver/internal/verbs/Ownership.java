@@ -189,7 +189,7 @@ final class Ownership {
             JsonObject last = JsonParser.parseString(text).getAsJsonObject();
             FieldSets.Difference since = FieldSets.between(last, live, schema);
             return FieldSets.claimed(last, schema).difference(since.changed()).difference(since.removed());
-        } catch (JsonParseException | IllegalStateException e) {
+        } catch (JsonParseException | IllegalStateException _) {
             return FieldSet.EMPTY; // the annotation may contain anything
         }
     }

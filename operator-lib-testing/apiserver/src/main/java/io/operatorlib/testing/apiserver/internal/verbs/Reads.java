@@ -65,7 +65,7 @@ public final class Reads {
         }
         try {
             return Long.parseUnsignedLong(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw ApiError.badRequest("invalid resource version: " + notARevision(text));
         }
     }
@@ -95,7 +95,7 @@ public final class Reads {
             byte[] bytes;
             try {
                 bytes = Base64.getUrlDecoder().decode(token);
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 throw unreadable("illegal base64 data");
             }
             try {
@@ -107,7 +107,7 @@ public final class Reads {
                     return new From(revision, start.replace("\0", ""));
                 }
                 throw unreadable("it has no revision");
-            } catch (Json.MalformedException e) {
+            } catch (Json.MalformedException _) {
                 String first = new String(bytes, 0, Math.min(1, bytes.length), StandardCharsets.ISO_8859_1);
                 throw unreadable("invalid character '" + first + "' looking for beginning of value");
             }
@@ -189,7 +189,7 @@ public final class Reads {
         String text = call.query("limit");
         try {
             return text.isEmpty() ? 0 : Math.max(0, Integer.parseInt(text));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw ApiError.badRequest("strconv.ParseInt: parsing \"" + text + "\": invalid syntax");
         }
     }

@@ -63,7 +63,7 @@ final class Scales {
                         false);
             case "update" -> {
                 JsonObject sent = BodyParser.any(call);
-                yield changed(call, kind, paths, Options.of(call, "UpdateOptions"), old -> sent);
+                yield changed(call, kind, paths, Options.of(call, "UpdateOptions"), _ -> sent);
             }
             case "patch" -> changed(call, kind, paths, Options.of(call, "PatchOptions"), patch(call));
             default ->

@@ -48,7 +48,7 @@ public final class Verbs {
                 ownership,
                 definitions,
                 admission,
-                (next, before) -> {});
+                (_, _) -> {});
         patches = new Patches(store, writes, ownership);
         deletion = new Deletion(store, reads, identities, definitions);
         scales = new Scales(reads, writes);
@@ -112,7 +112,7 @@ public final class Verbs {
             return dispatchVerb(caller, call, kind);
         }
         BiConsumer<JsonObject, JsonObject> guard =
-                grants ? (next, before) -> escalations.check(caller, call, next, before) : (next, before) -> {};
+                grants ? (next, before) -> escalations.check(caller, call, next, before) : (_, _) -> {};
         Reply reply = new Verbs(this, asked, guard).dispatchVerb(caller, call, kind);
         return asked.warnings().isEmpty()
                 ? reply

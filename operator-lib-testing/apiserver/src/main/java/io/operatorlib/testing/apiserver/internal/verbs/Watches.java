@@ -53,7 +53,7 @@ public final class Watches {
     private static long from(String version) {
         try {
             return Reads.revision(version);
-        } catch (ApiError e) {
+        } catch (ApiError _) {
             throw ApiError.unforeseen(Reads.notARevision(version));
         }
     }
@@ -91,7 +91,7 @@ public final class Watches {
         }
         try {
             return Duration.ofSeconds(Long.parseLong(seconds));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw ApiError.badRequest("timeoutSeconds is not a number: " + seconds);
         }
     }

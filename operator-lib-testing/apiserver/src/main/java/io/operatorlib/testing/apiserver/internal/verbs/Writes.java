@@ -144,7 +144,7 @@ final class Writes {
                 && store.get(Versions.stored(kind), key) == null) {
             return create(kind, call.namespace(), sent, options, writer).warning(body.warnings());
         }
-        return change(call, kind, options, writer, old -> sent).warning(body.warnings());
+        return change(call, kind, options, writer, _ -> sent).warning(body.warnings());
     }
 
     /**

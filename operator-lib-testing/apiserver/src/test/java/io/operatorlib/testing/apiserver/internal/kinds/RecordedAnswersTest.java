@@ -44,13 +44,13 @@ final class RecordedAnswersTest {
     Stream<DynamicTest> customResources() throws IOException {
         KindRules rules =
                 book.custom(JsonParser.parseString(read("widget.json")).getAsJsonObject(), "v1");
-        return cases("custom.jsonl", kind -> rules);
+        return cases("custom.jsonl", _ -> rules);
     }
 
     @TestFactory
     Stream<DynamicTest> rulesInCel() throws IOException {
         KindRules rules = book.custom(JsonParser.parseString(read("calc.json")).getAsJsonObject(), "v1");
-        return cases("calc.jsonl", kind -> rules);
+        return cases("calc.jsonl", _ -> rules);
     }
 
     @Test

@@ -43,7 +43,7 @@ public final class Httpd {
 
     static HttpServer start(Path folder, InetSocketAddress address, boolean verbose) throws IOException {
         Path root = folder.toRealPath();
-        return FileServer.start(path -> read(root, path), address, verbose ? System.err::println : line -> {});
+        return FileServer.start(path -> read(root, path), address, verbose ? System.err::println : _ -> {});
     }
 
     private static Optional<byte[]> read(Path root, String path) throws IOException {

@@ -71,7 +71,7 @@ public final class Disks implements AutoCloseable {
             }
             Files.delete(folder);
             return able;
-        } catch (IOException | NoIsolationException e) {
+        } catch (IOException | NoIsolationException _) {
             return false;
         }
     }

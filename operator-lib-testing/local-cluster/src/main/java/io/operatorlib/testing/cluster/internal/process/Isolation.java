@@ -65,7 +65,7 @@ record Isolation(Unshare way, Path setpriv, Path mount, boolean mapsUsers) {
                             .contains(forbidding)
                     ? Optional.of("user namespaces are restricted (sudo sysctl -w " + setting + "=" + allowing + ")")
                     : Optional.empty();
-        } catch (IOException noSuchSetting) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -118,7 +118,7 @@ final class LogStream extends InputStream {
     private boolean more() throws IOException {
         try {
             return query.follow() && log.awaitMore(position);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -136,7 +136,7 @@ final class LogStream extends InputStream {
             byte[] bytes = lines.readAllBytes();
             int from = Math.max(0, bytes.length - Exit.LAST_BYTES);
             return new String(bytes, from, bytes.length - from, StandardCharsets.UTF_8);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -41,7 +41,7 @@ final class Prober {
             var connection = (HttpURLConnection) new URI(where).toURL().openConnection();
             if (connection instanceof HttpsURLConnection https) {
                 https.setSSLSocketFactory(believing().getSocketFactory());
-                https.setHostnameVerifier((host, session) -> true);
+                https.setHostnameVerifier((_, _) -> true);
             }
             connection.setConnectTimeout((int) timeout.toMillis());
             connection.setReadTimeout((int) timeout.toMillis());

@@ -81,7 +81,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
 
     // processes die with the thread that started them, so there is one, and it lives as long as this
     private final ExecutorService launcher;
-    private volatile ExitListener listener = (containerId, exit) -> {};
+    private volatile ExitListener listener = (_, _) -> {};
 
     /**
      * Begins with nothing running.
@@ -150,7 +150,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
             environment.put("HOSTNAME", pod.sandbox().hostname());
             environment.put("HOME", "/root");
             environment.putAll(container.environment());
-            environment.replaceAll((name, value) -> pod.network().translated(value));
+            environment.replaceAll((_, value) -> pod.network().translated(value));
             var script = script(pod, image, sandbox, withEnvironment(container, environment, pod.network()));
             Path file = Files.writeString(sandbox.resolve("setup.sh"), script.text());
             var program = background().with(isolation.enter()).with(List.of("/bin/sh", file.toString()));
@@ -241,7 +241,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
         try {
             code = started.outside().waitFor();
             code = started.log().killed() ? Exit.SIGKILL : code;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         String message = terminationMessage(started);
@@ -255,7 +255,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     private static String terminationMessage(ContainerProcess ended) {
         try (var file = Files.newInputStream(SetupScript.terminationLog(ended.sandbox()))) {
             return new String(file.readNBytes(TERMINATION_MESSAGE_BYTES), StandardCharsets.UTF_8);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return ""; // the container ended before its root was made
         }
     }
@@ -395,13 +395,13 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
     /** Kills every container, and deletes all but the folders that outlive pods. */
     @Override
     public void close() {
-        listener = (containerId, exit) -> {};
+        listener = (_, _) -> {};
         long end = System.nanoTime() + LONGEST_DEATH.toNanos();
         for (ContainerProcess process : List.copyOf(processes.values())) {
             process.kill();
             try {
                 process.outside().waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }

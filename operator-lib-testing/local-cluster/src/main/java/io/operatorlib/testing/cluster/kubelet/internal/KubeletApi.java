@@ -76,7 +76,7 @@ public final class KubeletApi {
             return true;
         } catch (ApiException e) {
             return e.code() == 409; // another pod has its name by now
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             return false;
         }
     }
@@ -188,7 +188,7 @@ public final class KubeletApi {
             }
             LOG.warn("a request was refused request={} problem={}", request, e.getMessage());
             return false;
-        } catch (KubeApi.NoReplyException e) {
+        } catch (KubeApi.NoReplyException _) {
             return false;
         }
     }

@@ -107,7 +107,7 @@ public final class AcceptedNames {
     }
 
     private void reportDot(Stage stage, Judge judge, String kind, ObjectKey copy, String problem) {
-        if (!works(stage, copy.name().length()) || works(stage, any -> copy)) {
+        if (!works(stage, copy.name().length()) || works(stage, _ -> copy)) {
             stage.notChecked("a name with a dot for " + original + ", because its copy fails for another reason");
             return;
         }

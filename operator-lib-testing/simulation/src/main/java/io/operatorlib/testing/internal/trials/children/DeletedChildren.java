@@ -75,7 +75,7 @@ public final class DeletedChildren {
                 && before.children().entrySet().stream()
                         .noneMatch(other -> !other.getKey().equals(child) && refersToChild(other.getValue()));
         return before.findMissingIn(now)
-                .filter(id -> !unused)
+                .filter(_ -> !unused)
                 .findFirst()
                 .map(id -> id + " is not created again")
                 .or(() -> now.findMissingIn(before)

@@ -88,7 +88,7 @@ public final class Links {
         return service.filter(found -> !Json.text(found, "spec", "type").equals("ExternalName"))
                 .filter(found -> Json.objects(found, "spec", "ports").stream()
                         .noneMatch(port -> Json.equal(wanted, port.get(named ? "name" : "port"))))
-                .map(any -> "the port " + wanted + ", which " + id + " lacks");
+                .map(_ -> "the port " + wanted + ", which " + id + " lacks");
     }
 
     private static Stream<Violation> checkBudget(Stage stage, Phase phase, ObjectKey budget, JsonObject spec) {

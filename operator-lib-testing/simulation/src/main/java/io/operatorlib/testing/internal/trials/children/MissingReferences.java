@@ -67,7 +67,7 @@ public final class MissingReferences {
                 .map(report -> report.resource() + " has no condition " + report.type());
         Optional<String> symptom = usual.names(missing)
                 ? changed.or(() -> lacking).or(stage::findUnmet)
-                : lacking.filter(any -> changed.isEmpty());
+                : lacking.filter(_ -> changed.isEmpty());
         return symptom.stream()
                 .map(what -> new Violation(
                         missing,

@@ -19,7 +19,7 @@ public final class OperatorRestart {
     public static List<Trial> trials(Survey survey) {
         return survey.phases().stream()
                 .filter(phase -> !phase.children().isEmpty())
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .map(phase -> new Trial("the operator is restarted " + phase.describe(), stage -> play(stage, phase)))
                 .stream()
                 .toList();

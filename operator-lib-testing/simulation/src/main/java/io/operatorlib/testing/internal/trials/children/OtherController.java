@@ -61,9 +61,9 @@ public final class OtherController {
                 long ticket = gate.ticket();
                 stage.history.resources().forEach(id -> mark(id, false));
                 stage.history.children().forEach(id -> mark(id, true));
-                boolean unused = gate.await(ticket, Duration.ofDays(1));
+                boolean _ = gate.await(ticket, Duration.ofDays(1));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -68,7 +68,7 @@ public final class Refusals {
         var ended = new AtomicBoolean();
         stage.sim.scheduler().fork("refusal", () -> {
             try {
-                boolean unused = begun.await(ticket, Duration.ofDays(1));
+                boolean _ = begun.await(ticket, Duration.ofDays(1));
                 stage.sim.scheduler().sleep(LASTS);
             } catch (InterruptedException e) {
                 throw new IllegalStateException("this thread is never interrupted", e);

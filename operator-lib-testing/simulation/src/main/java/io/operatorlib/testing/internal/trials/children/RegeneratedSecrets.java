@@ -31,7 +31,7 @@ public final class RegeneratedSecrets {
             phase.children().keySet().stream()
                     .filter(id -> id.isSecret()
                             && (!phase.work().calls().isEmpty()
-                                    || listReaders(phase, id, any -> true)
+                                    || listReaders(phase, id, _ -> true)
                                             .findAny()
                                             .isPresent()))
                     .forEach(id -> earliest.putIfAbsent(id, phase));
@@ -71,7 +71,7 @@ public final class RegeneratedSecrets {
                 || reaction.work().find(ObjectKey::isJob).isPresent()) {
             return Stream.empty();
         }
-        if (listReaders(reaction.before(), secret, any -> true).noneMatch(reaction::restarts)) {
+        if (listReaders(reaction.before(), secret, _ -> true).noneMatch(reaction::restarts)) {
             return Stream.of(describe(secret, "no pod and no external system"));
         }
         return listReaders(reaction.before(), secret, changed::contains)

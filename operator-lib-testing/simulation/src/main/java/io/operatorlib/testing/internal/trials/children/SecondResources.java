@@ -53,7 +53,7 @@ public final class SecondResources {
             }
             seconds.forEach(second -> trials.add(new Trial(
                     second + " has the same spec as " + first,
-                    stage -> new SecondResources(stage, first).play(manifest -> second))));
+                    stage -> new SecondResources(stage, first).play(_ -> second))));
         }
         return trials;
     }

@@ -28,7 +28,7 @@ final class ServiceSelectors {
                             service,
                             service + " has no selector, so it reaches no pod",
                             "give it the labels of its pods. An empty map counts as no selector"))
-                    .filter(any -> !hasOwnEndpoints(phase, service));
+                    .filter(_ -> !hasOwnEndpoints(phase, service));
         }
         return Removals.listStatefulSets(phase)
                 .filter(set -> set.namespace().equals(service.namespace())

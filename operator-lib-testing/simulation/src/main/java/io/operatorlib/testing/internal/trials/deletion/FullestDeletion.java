@@ -73,7 +73,7 @@ public record FullestDeletion(int edits, int externalWrites, int effects) {
             stage.playUntil(phase);
             stage.leaveScenario();
             BooleanSupplier occurred = inject.apply(stage);
-            stage.scenario.deleteResources(any -> false);
+            stage.scenario.deleteResources(_ -> false);
             if (!occurred.getAsBoolean()) {
                 stage.impossible("the cleanup makes no such call");
             }

@@ -22,7 +22,7 @@ public final class PartialCleanup {
     /** One run for the setup, and one for each edit. */
     public static List<Trial> trials(Survey survey) {
         return survey.phases().stream()
-                .filter(phase -> survey.hasCleanup() && survey.dependencies().readsExternal())
+                .filter(_ -> survey.hasCleanup() && survey.dependencies().readsExternal())
                 .map(phase -> new Trial(
                         "the resources are deleted " + phase.describe() + ", and the reads are repeated",
                         stage -> play(stage, phase)))

@@ -18,7 +18,7 @@ public final class IgnoredFields {
     private IgnoredFields() {}
 
     public static List<Trial> trials(Edits edits, Judge judge) {
-        return edits.trials(judge, (edit, any) -> edit.ofField(), IgnoredFields::check);
+        return edits.trials(judge, (edit, _) -> edit.ofField(), IgnoredFields::check);
     }
 
     private static Stream<Violation> check(Edits.Edit edit, Reaction reaction) {

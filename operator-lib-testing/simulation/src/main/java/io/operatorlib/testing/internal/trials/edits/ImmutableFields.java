@@ -13,7 +13,7 @@ public final class ImmutableFields {
     private ImmutableFields() {}
 
     public static List<Trial> trials(Edits edits, Judge judge) {
-        return edits.trials(judge, (any, start) -> !start.children().isEmpty(), ImmutableFields::check);
+        return edits.trials(judge, (_, start) -> !start.children().isEmpty(), ImmutableFields::check);
     }
 
     private static Stream<Violation> check(Edits.Edit edit, Reaction reaction) {

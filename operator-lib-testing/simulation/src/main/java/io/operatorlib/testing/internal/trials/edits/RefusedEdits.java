@@ -139,7 +139,7 @@ public final class RefusedEdits {
                 Phase.of(stage).pods().size() >= Math.min(desired, held.pods().size());
         Supplier<Optional<Phase.Report>> hold = () -> Phase.of(stage)
                 .findNewReports(before)
-                .filter(report -> newPodRefused)
+                .filter(_ -> newPodRefused)
                 .findFirst();
         stage.awaitNoProblem(() -> replaced.getAsBoolean() || hold.get().isPresent()
                 ? Optional.empty()

@@ -55,7 +55,7 @@ public final class BusyObjects {
     private static Stream<Violation> findViolations(Stage stage, SlowObjects objects, int edits) {
         return Stream.concat(
                 objects.listUnfinished().stream()
-                        .filter(any -> Outages.claimSuccess(stage, Outages.findEdited(stage, edits)))
+                        .filter(_ -> Outages.claimSuccess(stage, Outages.findEdited(stage, edits)))
                         .map(name -> new Violation(
                                 name,
                                 "Ready is true while the " + name

@@ -154,7 +154,7 @@ public final class ExternalDrift {
         }
         ExternalView now = ExternalView.of(stage);
         return now.findRemovedSince(before)
-                .filter(value -> now.made().size() < before.made().size())
+                .filter(_ -> now.made().size() < before.made().size())
                 .findFirst()
                 .map(value -> value + " does not return")
                 .or(stage::findUnmet);
@@ -171,7 +171,7 @@ public final class ExternalDrift {
         stage.sim.pass(stage.external().untilAllPolledAgain().plus(stage.scenario.convergence()));
         boolean rests = journal.actions().size() == actions;
         Optional<Phase.Report> report =
-                Phase.of(stage).findNewReports(usual).filter(any -> rests).findFirst();
+                Phase.of(stage).findNewReports(usual).filter(_ -> rests).findFirst();
         if (report.isPresent()) {
             stage.passByReporting(report.get().summary());
         } else if (rests

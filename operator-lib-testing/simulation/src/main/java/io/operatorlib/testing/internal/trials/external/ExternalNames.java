@@ -33,7 +33,7 @@ public final class ExternalNames {
     /** A resource is deleted beside one whose name begins with its own. Its cleanup must spare the things of that one. */
     public static List<Trial> prefixes(Survey survey) {
         return survey.resources().stream()
-                .filter(id -> cleansUp(survey))
+                .filter(_ -> cleansUp(survey))
                 .map(id -> new Trial(id + " is deleted beside " + id.name() + "-2", stage -> checkPrefix(stage, id)))
                 .toList();
     }
@@ -50,7 +50,7 @@ public final class ExternalNames {
         Set<String> existing = findChanged(stage);
         existing.removeIf(read -> !read.contains(copy.name()) || ofOriginal.contains(read));
         var removed = new TreeSet<String>();
-        stage.sim.observeActs(call -> removed.addAll(findRestored(stage, existing)));
+        stage.sim.observeActs(_ -> removed.addAll(findRestored(stage, existing)));
         stage.beginDeletion(List.of(original), "Background");
         stage.awaitRest(Stage.SETTLED);
         stage.require(
@@ -89,7 +89,7 @@ public final class ExternalNames {
         stage.awaitRest(Stage.SETTLED);
         var removed = new TreeSet<String>();
         stage.sim.observeActs(
-                call -> removed.addAll(findRestored(stage, existing))); // the original may create it again soon
+                _ -> removed.addAll(findRestored(stage, existing))); // the original may create it again soon
         stage.delete(List.of(copy), "Background");
         return removed;
     }

@@ -76,7 +76,7 @@ public final class LongOutages {
             run.beginDeletion(run.history.resources(), "Background");
         });
         if (!gaveUp) {
-            stage.scenario.deleteResources(any -> false);
+            stage.scenario.deleteResources(_ -> false);
         }
     }
 
@@ -134,6 +134,6 @@ public final class LongOutages {
                 .filter(before -> change.byOperator() && Json.deleting(before) && change.after() == null)
                 .filter(before -> History.owners(before).findAny().isEmpty()
                         && !change.id().isSecret())
-                .map(any -> "removes the finalizer of " + change.id());
+                .map(_ -> "removes the finalizer of " + change.id());
     }
 }

@@ -105,7 +105,7 @@ public final class Outages {
         if (disturbed > edits.size()) {
             outage.accept(stage.external());
         }
-        stage.scenario.deleteResources(name -> false);
+        stage.scenario.deleteResources(_ -> false);
         if (!stage.external().hasRefused()) {
             stage.impossible("the operator makes no such call during an outage");
         }

@@ -82,7 +82,7 @@ public final class ChangedVariables {
                                     pod -> describeOutdated(stage, pod, source).isPresent())
                     && !edited.equals(data)
                     && stage.api.patch(reference.id(), "", patch)) {
-                awaitRestarts(stage, before, listPods(stage, before), edit, now -> List.of(source));
+                awaitRestarts(stage, before, listPods(stage, before), edit, _ -> List.of(source));
                 return;
             }
         }
@@ -123,16 +123,16 @@ public final class ChangedVariables {
             Consumer<Stage> edit,
             Function<Phase, List<Source>> changed) {
         Supplier<String> advice =
-                Suppliers.memoize(() -> RestartAdvice.find(stage.scenario, before, edit, Phase.of(stage), any -> true));
+                Suppliers.memoize(() -> RestartAdvice.find(stage.scenario, before, edit, Phase.of(stage), _ -> true));
         stage.awaitNoProblem(() -> {
             Phase now = Phase.of(stage);
             Optional<String> outdated = changed.apply(now).stream()
                     .flatMap(source -> pods.stream().flatMap(pod -> describeOutdated(stage, pod, source).stream()))
                     .findFirst();
             Optional<Phase.Report> report =
-                    outdated.flatMap(any -> now.findNewReports(before).findFirst());
+                    outdated.flatMap(_ -> now.findNewReports(before).findFirst());
             report.ifPresent(pending -> stage.passByReporting(pending.summary()));
-            return outdated.filter(any -> report.isEmpty()).map(problem -> problem + "\nadvice: " + advice.get());
+            return outdated.filter(_ -> report.isEmpty()).map(problem -> problem + "\nadvice: " + advice.get());
         });
     }
 

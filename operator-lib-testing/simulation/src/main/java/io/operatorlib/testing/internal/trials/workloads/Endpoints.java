@@ -21,7 +21,7 @@ public final class Endpoints {
     public static List<Trial> trials(Edits edits, Judge judge) {
         return edits.trials(
                 judge,
-                (any, start) -> listServices(start).findAny().isPresent()
+                (_, start) -> listServices(start).findAny().isPresent()
                         && !PodTemplates.in(start).isEmpty(),
                 Endpoints::check);
     }

@@ -71,7 +71,7 @@ final class HeldJob {
                         || !isHeld(Json.object(request, "object"))
                         || Json.text(request, "object", "status", "phase").equals("Failed"));
         try {
-            start.ifPresentOrElse(any -> stage.scenario.edit(usual.lastEdit()), stage::beginSetup);
+            start.ifPresentOrElse(_ -> stage.scenario.edit(usual.lastEdit()), stage::beginSetup);
             stage.sim.eventually(stage.scenario.convergence(), "the Job has a pod", () -> !heldPods.isEmpty());
         } catch (SimulationFailure e) {
             if (!e.invariant().equals(Invariants.CONVERGES)) {

@@ -145,14 +145,14 @@ public final class InterruptedJobs {
         Optional<Violation> early = afterOnePod
                 .since(before)
                 .describeFirst()
-                .filter(any -> afterOnePod.equals(Statuses.of(stage)))
+                .filter(_ -> afterOnePod.equals(Statuses.of(stage)))
                 .map(field -> new Violation(
                         held.id(),
                         held.id() + " counts as failed after its first failed pod, although it tries again: " + field,
                         "decide by the Job's condition Failed, as Rollout.failed does, and not by its status.failed"));
         return early
                 .or(() -> Statuses.findUnsteady(stage)
-                        .filter(any -> !held.hasRunAgain())
+                        .filter(_ -> !held.hasRunAgain())
                         .map(field -> new Violation(
                                 held.id(),
                                 "while " + held.id() + " has failed, a further reconcile changes the status: " + field,

@@ -72,7 +72,7 @@ public final class MountedFiles {
     private static List<Trial> ofEdits(Edits edits, Judge judge) {
         return edits.trials(
                 judge,
-                (any, start) -> PodTemplates.in(start).entrySet().stream()
+                (_, start) -> PodTemplates.in(start).entrySet().stream()
                         .flatMap(MountedFiles::listMounted)
                         .findAny()
                         .isPresent(),

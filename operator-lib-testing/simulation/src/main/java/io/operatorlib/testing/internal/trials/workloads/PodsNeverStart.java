@@ -120,11 +120,11 @@ public final class PodsNeverStart {
                 .findFirst();
         stage.awaitNoProblem(
                 () -> kept.get()
-                        .filter(id -> hold.get().isEmpty())
+                        .filter(_ -> hold.get().isEmpty())
                         .map(
                                 id -> "the revert does not reach " + id
                                         + ", which keeps the template whose pods never start\nadvice: apply a workload before you wait for its pods"));
-        kept.get().flatMap(id -> hold.get()).ifPresent(report -> stage.passByReporting(report.summary()));
+        kept.get().flatMap(_ -> hold.get()).ifPresent(report -> stage.passByReporting(report.summary()));
     }
 
     private void breakPods() {

@@ -74,7 +74,7 @@ public final class ScaleDowns {
             return;
         }
         judge.awaitNone(stage, () -> findClaims(findEnd(small), findEnd(large)));
-        Optional<Work> second = resize(large).flatMap(any -> resize(small));
+        Optional<Work> second = resize(large).flatMap(_ -> resize(small));
         stage.requireNo(
                 judge.describeFirst(
                         second.stream()
@@ -124,7 +124,7 @@ public final class ScaleDowns {
     private Stream<Violation> findClaims(long firstOrdinal, long end) {
         JsonObject spec = Json.object(stage.history.get(set).orElseThrow(), "spec");
         return Json.objects(spec, "volumeClaimTemplates").stream()
-                .filter(any -> !Json.text(spec, "persistentVolumeClaimRetentionPolicy", "whenScaled")
+                .filter(_ -> !Json.text(spec, "persistentVolumeClaimRetentionPolicy", "whenScaled")
                         .equals("Delete"))
                 .flatMap(template -> LongStream.range(firstOrdinal, end)
                         .mapToObj(

@@ -66,7 +66,7 @@ public final class SlowRollouts {
         Phase now = lagDuring(stage, () -> stage.api.patch(reference.id(), "", reference.toEdit(key)));
         var byFormerPod = new LinkedHashMap<String, Violation>();
         now.findRolledSince(before)
-                .forEach(workload -> byFormerPod.putAll(findFormerPods(stage, now, workload, any -> true)));
+                .forEach(workload -> byFormerPod.putAll(findFormerPods(stage, now, workload, _ -> true)));
         judgeFormerPods(stage, byFormerPod, judge);
     }
 

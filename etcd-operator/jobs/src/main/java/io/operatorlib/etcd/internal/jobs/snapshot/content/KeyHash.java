@@ -125,7 +125,7 @@ public final class KeyHash {
         }
         try {
             add((int) inFile[next], tree.isInline() ? inline(leaf) : leaf);
-        } catch (IndexOutOfBoundsException e) {
+        } catch (IndexOutOfBoundsException _) {
             throw new ContentException("has a page " + leaf.number() + " that is damaged");
         }
         next++;

@@ -50,7 +50,7 @@ public final class KeyTree {
             var tree = new KeyTree(index, file);
             tree.find();
             return tree;
-        } catch (IndexOutOfBoundsException | ArithmeticException e) {
+        } catch (IndexOutOfBoundsException | ArithmeticException _) {
             throw new ContentException("has pages that point outside the file");
         }
     }

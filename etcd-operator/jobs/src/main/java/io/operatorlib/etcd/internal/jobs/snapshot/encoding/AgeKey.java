@@ -24,7 +24,7 @@ record AgeKey(String publicKey, RecipientStanzaWriter writer, RecipientStanzaRea
                     publicKey,
                     X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(publicKey),
                     X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(privateKey)));
-        } catch (InvalidKeyException | IllegalArgumentException e) {
+        } catch (InvalidKeyException | IllegalArgumentException _) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java lacks an algorithm of age", e);

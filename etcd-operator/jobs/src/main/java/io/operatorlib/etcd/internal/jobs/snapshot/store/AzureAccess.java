@@ -98,7 +98,7 @@ final class AzureAccess {
             Optional.ofNullable(StorageSharedKeyCredential.getSharedKeyCredentialFromPipeline(client.getHttpPipeline()))
                     .ifPresent(AzureAccess::check);
             return client;
-        } catch (IllegalArgumentException | IllegalStateException e) {
+        } catch (IllegalArgumentException | IllegalStateException _) {
             throw wrong("AZURE_STORAGE_CONNECTION_STRING is not a connection string: copy it from the storage account");
         }
     }
@@ -107,7 +107,7 @@ final class AzureAccess {
         try {
             credential.computeHmac256("");
             return credential;
-        } catch (RuntimeException e) { // the library has no narrower type for it
+        } catch (RuntimeException _) { // the library has no narrower type for it
             throw wrong("the account key is not in Base64: copy it from the storage account");
         }
     }
@@ -174,7 +174,7 @@ final class AzureAccess {
         String tenant = source.apply("AZURE_TENANT_ID").orElseThrow(missing);
         String host = source.apply("AZURE_AUTHORITY_HOST").orElseGet(() -> cloud().login());
         String authority = host.replaceFirst("/+$", "") + "/" + tenant + "/";
-        return request -> Mono.fromCallable(() -> token(authority, client, proof.get()));
+        return _ -> Mono.fromCallable(() -> token(authority, client, proof.get()));
     }
 
     private AccessToken token(String authority, String client, IClientCredential proof) {
@@ -189,7 +189,7 @@ final class AzureAccess {
                     .join();
             return new AccessToken(
                     result.accessToken(), result.expiresOnDate().toInstant().atOffset(ZoneOffset.UTC));
-        } catch (MalformedURLException | IllegalArgumentException e) {
+        } catch (MalformedURLException | IllegalArgumentException _) {
             throw wrong("AZURE_AUTHORITY_HOST and AZURE_TENANT_ID make no https URL: correct them");
         } catch (CompletionException e) {
             if (e.getCause() instanceof MsalServiceException refusal

@@ -161,7 +161,7 @@ public final class FolderStore implements SnapshotStore {
     public Optional<byte[]> get(String key) {
         try {
             return Optional.of(Files.readAllBytes(path(key)));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw failed(e);
@@ -185,11 +185,11 @@ public final class FolderStore implements SnapshotStore {
                             folder + "/" + file.getFileName(),
                             Files.size(file),
                             Files.getLastModifiedTime(file).toInstant()));
-                } catch (NoSuchFileException e) {
+                } catch (NoSuchFileException _) {
                     // another process has just renamed or deleted it
                 }
             }
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             // nothing was stored yet
         } catch (IOException e) {
             throw failed(e);
@@ -202,7 +202,7 @@ public final class FolderStore implements SnapshotStore {
             return files.filter(Files::isDirectory)
                     .map(found -> folder + "/" + found.getFileName())
                     .toList();
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return List.of();
         } catch (IOException e) {
             throw failed(e);
@@ -261,7 +261,7 @@ public final class FolderStore implements SnapshotStore {
     private boolean isFull() {
         try {
             return Files.exists(root) && Files.getFileStore(root).getUsableSpace() < FULL;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

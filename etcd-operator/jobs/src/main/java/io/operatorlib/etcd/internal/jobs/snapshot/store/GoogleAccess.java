@@ -80,7 +80,7 @@ record GoogleAccess(StoreOptions options, StoreHttp http) {
                 | JsonParseException
                 | IllegalStateException
                 | IllegalArgumentException
-                | ClassCastException e) {
+                | ClassCastException _) {
             throw new SnapshotException( // not quoted, because it contains a key
                     Reason.WrongCredentials,
                     KEY_FILE + " is not the key of a service account: store the JSON file as Google has issued it");

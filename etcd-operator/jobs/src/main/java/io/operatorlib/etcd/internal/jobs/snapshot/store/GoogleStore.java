@@ -227,7 +227,7 @@ final class GoogleStore implements SnapshotStore {
 
     @Override
     public void scan(String folder, Consumer<Item> each) {
-        scan(folder, each, subfolder -> {});
+        scan(folder, each, _ -> {});
     }
 
     private void scan(String folder, Consumer<Item> each, Consumer<String> subfolders) {
@@ -255,13 +255,13 @@ final class GoogleStore implements SnapshotStore {
     @Override
     public List<String> listFolders(String folder) {
         var folders = new ArrayList<String>();
-        scan(folder, item -> {}, folders::add);
+        scan(folder, _ -> {}, folders::add);
         return folders;
     }
 
     @Override
     public void delete(String key) {
-        var unused = unlessMissing(() ->
+        var _ = unlessMissing(() ->
                 storage.objects().delete(target.bucket(), target.object(key)).execute());
     }
 

@@ -111,7 +111,7 @@ final class PartUpload implements SnapshotStore.Upload {
     private void abort() {
         try {
             awaitSent();
-        } catch (SnapshotException e) {
+        } catch (SnapshotException _) {
             // the upload failed already, and its own error is on its way to the user
         }
         parts.abort();

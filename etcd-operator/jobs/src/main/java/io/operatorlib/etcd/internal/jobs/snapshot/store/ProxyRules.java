@@ -50,6 +50,6 @@ final class ProxyRules {
     /** The proxy with its user and password; empty if the URL is reached directly. */
     Optional<HttpUrl> of(HttpUrl url) {
         return Optional.ofNullable(proxies.get(url.scheme()))
-                .filter(proxy -> !NoProxy.matches(exceptions, url.host(), url.port()));
+                .filter(_ -> !NoProxy.matches(exceptions, url.host(), url.port()));
     }
 }

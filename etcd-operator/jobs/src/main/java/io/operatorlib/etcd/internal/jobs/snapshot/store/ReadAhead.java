@@ -55,7 +55,7 @@ public final class ReadAhead implements AutoCloseable {
         passed.clear();
         var wanted = request(position);
         for (int next = position + 1; next < Math.min(position + WINDOW, keys.size()); next++) {
-            var unused = request(next);
+            var _ = request(next);
         }
         try {
             return Objects.requireNonNull(Uninterruptibles.getUninterruptibly(wanted));
@@ -66,7 +66,7 @@ public final class ReadAhead implements AutoCloseable {
     }
 
     private Future<Optional<byte[]>> request(int position) {
-        return requests.computeIfAbsent(position, any -> threads.submit(() -> store.get(keys.get(position))));
+        return requests.computeIfAbsent(position, _ -> threads.submit(() -> store.get(keys.get(position))));
     }
 
     @Override

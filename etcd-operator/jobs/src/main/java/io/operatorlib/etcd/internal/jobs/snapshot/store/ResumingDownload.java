@@ -46,7 +46,7 @@ final class ResumingDownload extends InputStream {
                 }
                 try {
                     part.close();
-                } catch (IOException again) {
+                } catch (IOException _) {
                     // the connection is broken already
                 }
                 part = source.apply(position);

@@ -108,7 +108,7 @@ final class S3Store implements SnapshotStore {
         return call(() -> {
             try {
                 return Optional.of(client.getObjectAsBytes(object(key).build()).asByteArray());
-            } catch (NoSuchKeyException e) {
+            } catch (NoSuchKeyException _) {
                 return Optional.empty();
             }
         });

@@ -69,7 +69,7 @@ public interface SnapshotStore extends AutoCloseable {
                 if (in.read() < 0) {
                     throw e;
                 }
-            } catch (IOException | SnapshotException missing) {
+            } catch (IOException | SnapshotException _) {
                 throw e;
             }
         }

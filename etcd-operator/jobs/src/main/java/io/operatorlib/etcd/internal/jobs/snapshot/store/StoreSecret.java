@@ -31,7 +31,7 @@ record StoreSecret(Map<String, String> environment) {
 
     /** The value of a key of the Secret, without the line break that editors and {@code echo} add. */
     Optional<String> key(String name) {
-        return folder().filter(folder -> keys().contains(name))
+        return folder().filter(_ -> keys().contains(name))
                 .map(folder -> read(folder.resolve(name)))
                 .filter(value -> !value.isEmpty());
     }

@@ -64,7 +64,7 @@ final class StoreTrust {
         try {
             return authorities.addAll(CertificateFactory.getInstance("X.509")
                     .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))));
-        } catch (CertificateException e) {
+        } catch (CertificateException _) {
             return false;
         }
     }

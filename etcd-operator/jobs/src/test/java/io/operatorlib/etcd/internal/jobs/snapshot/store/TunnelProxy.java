@@ -47,7 +47,7 @@ public final class TunnelProxy implements AutoCloseable {
     }
 
     private void run(Callable<?> task) {
-        var unused = threads.submit(task); // it ends with an exception when a side closes its connection
+        var _ = threads.submit(task); // it ends with an exception when a side closes its connection
     }
 
     private long serve(Socket client) throws IOException {

@@ -31,7 +31,7 @@ import testsupport.LargeOnly;
 /** The bug that the chaos test tutorial adds, and the report on it. */
 @LargeOnly
 class PlantedBugTest {
-    private static final Path PAGE = Path.of("getting-started/first-chaos-test.md");
+    private static final Path PAGE = Path.of("../getting-started/first-chaos-test.md");
 
     // region planted
     /** Skips all writes if the ConfigMap is correct. */

@@ -134,7 +134,7 @@ class BrokerOperatorTest {
 
     private static void assertShown(String page, String text) throws IOException {
         System.out.println(text); // to copy from, when it has changed
-        String shown = Files.readString(Path.of("writing-operators", page))
+        String shown = Files.readString(Path.of("../writing-operators", page))
                 .replace("'", "") // YAML quotes a message with a colon
                 .replaceAll("\\s+", " ");
         assertThat(shown.contains(text)).as("%s shows %s", page, text).isTrue();

@@ -167,7 +167,7 @@ class DatabaseOperatorTest {
 
         awaitBackupOfExistingData();
         assertAllIsGone();
-        assertThat(Files.readString(Path.of("writing-operators/finalizers.md")).replace('\n', ' '))
+        assertThat(Files.readString(Path.of("../writing-operators/finalizers.md")).replace('\n', ' '))
                 .withFailMessage("the page lacks: %s", message)
                 .contains("```text " + message + " ```");
     }

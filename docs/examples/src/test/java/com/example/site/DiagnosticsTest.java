@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an operator reports about itself is as the page on troubleshooting shows it. */
 class DiagnosticsTest {
-    private static final Path PAGE = Path.of("operations/troubleshooting.md");
+    private static final Path PAGE = Path.of("../operations/troubleshooting.md");
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final String SITES = "/apis/example.com/v1/namespaces/default/sites";
 

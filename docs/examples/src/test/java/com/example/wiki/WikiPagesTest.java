@@ -98,7 +98,7 @@ class WikiPagesTest {
 
     /** A page may wrap long lines. */
     private static void assertShown(String page, String output) throws IOException {
-        assertThat(Files.readString(Path.of(page)).replaceAll("\\s+", " "))
+        assertThat(Files.readString(Path.of("..", page)).replaceAll("\\s+", " "))
                 .withFailMessage("%s lacks:%n%s", page, output)
                 .contains(output.replaceAll("\\s+", " "));
     }

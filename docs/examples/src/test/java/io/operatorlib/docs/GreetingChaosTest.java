@@ -102,7 +102,7 @@ class GreetingChaosTest {
         // region without-user-action
         var single = scenario.withoutUserAction(UserAction.EXPORTED_COPY, "a cluster has only one Greeting");
         // endregion
-        assertThat(Files.readAllLines(Path.of("testing/user-actions.md")))
+        assertThat(Files.readAllLines(Path.of("../testing/user-actions.md")))
                 .containsSequence(report.table()
                         .lines()
                         .filter(line -> !line.startsWith("not checked"))

@@ -59,7 +59,7 @@ class ResourcePagesTest {
     @ParameterizedTest
     @MethodSource("resources")
     void thePageShowsTheSchema(CustomResource resource) throws IOException {
-        Path file = Path.of(String.valueOf(PAGES.get(resource.kind())));
+        Path file = Checkout.file("docs/" + PAGES.get(resource.kind()));
         String page = Files.readString(file);
         assertThat(page).as("%s", file).contains(GENERATED);
         String intro = page.substring(0, page.indexOf(GENERATED) + GENERATED.length());
@@ -68,7 +68,7 @@ class ResourcePagesTest {
             return;
         }
         assertThat(page)
-                .as("docs/%s is outdated. This command writes it:%n%s%n", file, COMMAND)
+                .as("%s is outdated. This command writes it:%n%s%n", file, COMMAND)
                 .isEqualTo(intro + resource.reference(backup()));
     }
 
@@ -116,7 +116,7 @@ class ResourcePagesTest {
         }
         var named = new TreeSet<String>();
         for (String folder : List.of("etcd-operator", "contributing")) {
-            try (var pages = Files.list(Path.of(folder))) {
+            try (var pages = Files.list(Checkout.file("docs/" + folder))) {
                 for (Path page : pages.filter(Files::isRegularFile).toList()) {
                     FIELD.matcher(Files.readString(page)).results().forEach(field -> named.add(field.group(1)));
                 }

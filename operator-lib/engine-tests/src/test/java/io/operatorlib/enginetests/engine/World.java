@@ -29,7 +29,7 @@ public final class World implements AutoCloseable {
             Kind.of("demo.operatorlib.io", "v1", "Greeting", GreetingSpec.class, GreetingStatus.class);
 
     /** The same kind, read by somebody who takes the text for a number. */
-    static final Kind<StrictSpec, GreetingStatus> STRICT =
+    public static final Kind<StrictSpec, GreetingStatus> STRICT =
             Kind.of("demo.operatorlib.io", "v1", "Greeting", StrictSpec.class, GreetingStatus.class);
 
     public static final Duration SOON = Duration.ofSeconds(30);
@@ -44,7 +44,7 @@ public final class World implements AutoCloseable {
         }
     }
 
-    record StrictSpec(int text) {}
+    public record StrictSpec(int text) {}
 
     public record GreetingStatus(int pages) {}
 
@@ -86,11 +86,11 @@ public final class World implements AutoCloseable {
         return schedulers.get(schedulers.size() - 1);
     }
 
-    JsonObject send(Method method, String path, String type, String body) {
+    public JsonObject send(Method method, String path, String type, String body) {
         return send(method, path, Map.of(), type, body);
     }
 
-    JsonObject send(Method method, String path, Map<String, String> query, String type, String body) {
+    public JsonObject send(Method method, String path, Map<String, String> query, String type, String body) {
         var request = ApiRequest.of(method, path);
         for (var parameter : query.entrySet()) {
             request = request.with(parameter.getKey(), parameter.getValue());
@@ -143,7 +143,7 @@ public final class World implements AutoCloseable {
         patch(MAPS + "/" + name, body);
     }
 
-    void patchPodStatus(String name, String body) {
+    public void patchPodStatus(String name, String body) {
         patch("/api/v1/namespaces/default/pods/" + name + "/status", body);
     }
 
@@ -172,7 +172,7 @@ public final class World implements AutoCloseable {
     }
 
     /** A condition of a greeting, as {@code status reason}; empty where there is none. */
-    String condition(String name, String type) {
+    public String condition(String name, String type) {
         return conditionObject(name, type)
                 .map(condition -> condition.get("status").getAsString() + " "
                         + condition.get("reason").getAsString())

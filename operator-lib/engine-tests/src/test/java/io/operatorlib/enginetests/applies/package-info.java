@@ -1,2 +1,0 @@
-/** Generated sequences of plans, compared with direct applies. */
-package io.operatorlib.enginetests.applies;

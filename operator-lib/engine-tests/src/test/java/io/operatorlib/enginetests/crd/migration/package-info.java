@@ -1,0 +1,2 @@
+/** Releases that change the hub version of a kind, and the migration of the stored objects. */
+package io.operatorlib.enginetests.crd.migration;

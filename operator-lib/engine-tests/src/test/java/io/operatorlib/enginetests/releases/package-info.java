@@ -1,2 +1,0 @@
-/** Generated sequences of releases of one CRD, which a table of the users' values judges. */
-package io.operatorlib.enginetests.releases;

@@ -1,2 +1,0 @@
-/** Objects in external systems, and the Secrets that their cleanups need. */
-package io.operatorlib.enginetests.systems;

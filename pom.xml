@@ -35,6 +35,7 @@
     <module>etcd-operator/jobs</module>
     <module>etcd-operator/kubectl-etcd</module>
     <module>etcd-operator/demo</module>
+    <module>etcd-operator/e2e</module>
     <module>tools/compatibility</module>
     <module>tools/benchmarks</module>
     <module>tools/benchmarks/etcd</module>

@@ -53,32 +53,9 @@
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- the tests run its launcher, so it is built first -->
-    <dependency>
-      <groupId>io.operatorlib</groupId>
-      <artifactId>kubectl-etcd</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <!-- the operator's wrong edits also run on real etcd; a test jar would be published with the operator -->
-              <compileSourceRoots>
-                <root>${project.basedir}/src/test/java</root>
-                <root>${project.basedir}/../src/test/java/io/operatorlib/etcd/sim/mistakes/cases</root>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -189,7 +189,7 @@ public final class TestReports {
                 && !file.getFileName().toString().contains(".") // on Windows every file is executable
                 && !file.toString().replace(File.separatorChar, '/').contains("/target/")
                 && (read(file).contains("-Dit.test=" + name.substring(name.lastIndexOf('.') + 1))
-                        || (name.startsWith("io.operatorlib.quickstart.")
+                        || (name.startsWith("io.operatorlib.etcd.e2e.")
                                 && read(file).contains("-Dit.test=*Nightly")));
     }
 

@@ -40,7 +40,7 @@ public record BackupAndRestore(EtcdAdmin admin, String cluster, String version) 
                         .equals("true"));
     }
 
-    void backUp() {
+    public void backUp() {
         admin.apply("""
                 apiVersion: v1
                 kind: PersistentVolumeClaim
@@ -55,12 +55,12 @@ public record BackupAndRestore(EtcdAdmin admin, String cluster, String version) 
     }
 
     /** Tells whether the snapshot was read back from the volume, and has the content of the cluster. */
-    boolean isVerified() {
+    public boolean isVerified() {
         return snapshot().has("verified") && snapshot().get("verified").getAsBoolean();
     }
 
     /** The result so far, as the condition {@code Ready} has it. */
-    String progress() {
+    public String progress() {
         return backup().map(BackupAndRestore::ready).orElse("");
     }
 
@@ -87,19 +87,19 @@ public record BackupAndRestore(EtcdAdmin admin, String cluster, String version) 
     }
 
     /** Creates the new cluster, which is only a trial, so it needs no volumes. */
-    void restore(int size) {
+    public void restore(int size) {
         admin.apply(EtcdAdmin.cluster(RESTORED, size, version)
                 + "  tls: {clients: Required}\n  storage: {emptyDir: {}}\n" + "  restoreFrom: {volume: {claimName: "
                 + BACKUP + "}, cluster: " + cluster + ", to: {latest: true}}\n");
     }
 
     /** What the new cluster waits for. */
-    String restoring() {
+    public String restoring() {
         return admin.cluster(RESTORED).map(BackupAndRestore::ready).orElse("");
     }
 
     /** Tells whether the members serve and can be reached from here: port forwarding begins with the first question. */
-    boolean isRestored(int size) {
+    public boolean isRestored(int size) {
         // the member that has restored the snapshot is replaced last
         boolean settled = admin.cluster(RESTORED)
                 .filter(found -> Json.at(found, "status", "rollout") == null)
@@ -110,7 +110,7 @@ public record BackupAndRestore(EtcdAdmin admin, String cluster, String version) 
     }
 
     /** The number of keys of the new cluster, which has exactly those that the old one had at the snapshot's revision. */
-    int equalKeys() throws InterruptedException {
+    public int equalKeys() throws InterruptedException {
         var original =
                 Contents.of(admin.endpoints(cluster), snapshot().get("revision").getAsLong(), admin.connect(cluster));
         var restored = Contents.of(admin.endpoints(RESTORED), Contents.NEWEST, admin.connect(RESTORED));

@@ -33,7 +33,7 @@ public final class Demo {
      * @param versions of etcd, the oldest first. The cluster begins with that one and is upgraded to the newest
      * @param restores whether the image of the newest one has the program that restores snapshots
      */
-    Demo(EtcdAdmin admin, List<String> versions, boolean restores, Teller teller) {
+    public Demo(EtcdAdmin admin, List<String> versions, boolean restores, Teller teller) {
         this.admin = admin;
         this.versions = List.copyOf(versions);
         this.restores = restores;

@@ -99,7 +99,7 @@ public final class LoadWriter implements AutoCloseable {
     }
 
     /** Starts writing with a short pause after each try. The pause after an acknowledged write is no gap. */
-    static LoadWriter paced(String prefix, Supplier<List<String>> endpoints) {
+    public static LoadWriter paced(String prefix, Supplier<List<String>> endpoints) {
         return paced(prefix, endpoints, MemberAccess::client);
     }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Reads the members of a cluster with their IDs, which the status lacks while etcd does not answer, as in an election. */
-final class Voters {
+public final class Voters {
     /** An election takes seconds; this limit allows for a busy machine. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -13,7 +13,7 @@ final class Voters {
     private Voters() {}
 
     /** Waits for a status in which all members are healthy voters, and returns them. */
-    static List<EtcdAdmin.Member> of(EtcdAdmin admin, String cluster) {
+    public static List<EtcdAdmin.Member> of(EtcdAdmin admin, String cluster) {
         long end = System.nanoTime() + LIMIT.toNanos();
         while (true) {
             var members = admin.members(cluster);

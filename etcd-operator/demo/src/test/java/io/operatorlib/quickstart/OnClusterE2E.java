@@ -7,7 +7,6 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.operatorlib.KubeApis;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.kube.BuiltInKinds;
-import io.operatorlib.quickstart.histories.ArchivedOperator;
 import io.operatorlib.testing.internal.story.Teller;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Await;
+import testsupport.Checkout;
 import testsupport.Programs;
 import testsupport.Slow;
 
@@ -27,11 +27,11 @@ import testsupport.Slow;
 @Slow
 class OnClusterE2E {
     /** With the etcd of the example manifest, whose version the demo uses. */
-    private final LocalPrograms programs = new LocalPrograms(Programs.etcd(6), BuildOutput.file("etcd-operator"));
+    private final LocalPrograms programs = new LocalPrograms(Programs.etcd(6), Checkout.file("etcd-operator"));
 
     @Test
     void theDemoUsesARunningOperatorAndRefusesAStoppedOne(@TempDir Path folder) throws Exception {
-        try (var cluster = ArchivedOperator.startCluster(programs, folder)) {
+        try (var cluster = programs.cluster(folder)) {
             var admin = new EtcdAdmin(KubeApis.fromKubeconfig(cluster.kubeconfig()));
             admin.apply(Files.readString(programs.operator().resolve("deploy/install.yaml")));
             Await.until("the operator is ready", admin::operatorReady);

@@ -22,6 +22,7 @@ import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
+import testsupport.Programs;
 import testsupport.Slow;
 
 /** {@code ./quickstart} from its first line to its last process, for a user who is not root, in folders with a space. */
@@ -119,11 +120,13 @@ class QuickstartE2E {
         /** @param prefix the command that runs the program */
         Run(Path place, List<String> prefix, String... options) throws IOException {
             folder = Files.createDirectory(place.resolve("my tmp"));
-            var programs = BuildOutput.programs();
+            List<Path> pair = Programs.etcdPair();
+            Prerequisites.require(
+                    pair.stream().anyMatch(etcd -> Files.isExecutable(etcd.resolve("etcdutl"))),
+                    "etcdutl beside etcd in " + pair.getFirst());
             var user = new OrdinaryUser(place);
             Path checkout = user.shareCheckout();
-            var etcds = user.shareEtcd(
-                    List.of(programs.etcd(), programs.otherEtcds().get(0)));
+            var etcds = user.shareEtcd(pair);
             child = Command.of(prefix, user.handOver(), "./quickstart", options)
                     .in(checkout)
                     .env(etcds)

@@ -52,41 +52,40 @@
     <!-- 0.15 needs a newer protobuf than client-java brings -->
     <cel.version>0.14.0</cel.version>
     <checker-qual.version>4.5.0</checker-qual.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <!-- that of JOSDK -->
-    <fabric8.version>7.5.2</fabric8.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <!-- JOSDK does not run on fabric8 8, with which operator-lib-fabric8 is tested too; 7.9.1 has no CRD generator -->
+    <fabric8.version>7.9.0</fabric8.version>
     <google-api-client.version>2.9.4</google-api-client.version>
     <google-auth.version>1.61.0</google-auth.version>
     <google-storage.version>v1-rev20261117-2.9.4</google-storage.version>
-    <graalvm.version>25.0.2</graalvm.version>
-    <jetcd.version>0.8.7</jetcd.version>
+    <!-- only an API to compile against: that of the oldest GraalVM for Java 25, 25.0 -->
+    <graalvm.version>25.0.4</graalvm.version>
+    <jetcd.version>0.8.8</jetcd.version>
     <jimfs.version>1.3.2</jimfs.version>
-    <josdk.version>5.2.3</josdk.version>
-    <kotlin.version>2.4.21</kotlin.version>
-    <!-- that of OkHttp's kotlin-stdlib -->
+    <josdk.version>5.5.0</josdk.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <!-- that of OkHttp's kotlin-stdlib: a newer one would not run on the kotlin-stdlib that a user's framework selects -->
     <kotlin-metadata.version>2.1.21</kotlin-metadata.version>
     <luaj.version>3.0.1</luaj.version>
-    <!-- newer ones export other series (PrometheusNamesTest), and have overloads that ForbiddenCallsTest refuses -->
-    <micrometer.version>1.15.12</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <msal4j.version>1.26.1</msal4j.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nullaway.version>0.12.10</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <jedis.version>8.0.2</jedis.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <picocli.version>4.7.7</picocli.version>
-    <quarkus.version>3.33.2</quarkus.version>
+    <quarkus.version>4.0.2.1</quarkus.version>
     <re2j.version>1.9</re2j.version>
-    <spring-boot.version>3.5.16</spring-boot.version>
-    <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
 
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <exec-plugin.version>3.8.1</exec-plugin.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <jib.version>3.5.4</jib.version>
-    <native-plugin.version>1.1.18</native-plugin.version>
+    <native-plugin.version>1.1.21</native-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <surefire.version>3.7.0</surefire.version>
 
@@ -176,7 +175,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
     </dependencies>
@@ -274,7 +273,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-invoker-plugin</artifactId>
-          <version>3.9.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>com.google.cloud.tools</groupId>
@@ -571,7 +570,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Sample applications. They are not modules of the project: the build of docs fills in the versions, builds them
+<!-- Sample applications. They are not modules of the project: the build of docs/examples fills in the versions, builds them
      from the installed artifacts, and runs them in SamplesE2E. This parent only sets up Maven's plugins. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
@@ -14,7 +14,6 @@
     <module>old-libraries</module>
     <module>kotlin</module>
     <module>spring-boot</module>
-    <module>spring-boot-3</module>
     <module>quarkus</module>
     <module>josdk</module>
   </modules>

@@ -32,20 +32,20 @@
     <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <!-- 28.0.0 has no client-java-extended, whose version must be the same -->
     <client-java.version>27.0.1</client-java.version>
     <guava.version>33.8.0-jre</guava.version>
     <immutables.version>2.12.3</immutables.version>
     <immutables-gson.version>2.12.1</immutables-gson.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <logback.version>1.6.10</logback.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- the versions with which client-java is built -->
-    <gson.version>2.14.0</gson.version>
-    <okhttp.version>5.4.0</okhttp.version>
-    <okio.version>3.17.0</okio.version>
-    <snakeyaml.version>2.6</snakeyaml.version>
+    <gson.version>2.15.0</gson.version>
+    <okhttp.version>5.5.1</okhttp.version>
+    <okio.version>3.19.0</okio.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
 
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
@@ -250,17 +250,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -270,17 +270,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.23.0</version>
+          <version>2.26.1</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -346,7 +346,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.8.0</version>
+            <version>1.10.2</version>
             <executions>
               <execution>
                 <id>published-pom</id>

@@ -14,9 +14,9 @@
   <properties>
     <module.name>io.operatorlib.fabric8</module.name>
     <fabric8-8.version>8.0.0</fabric8-8.version>
-    <!-- those of fabric8 8 -->
-    <jackson-3.version>3.2.3</jackson-3.version>
-    <jackson-3-annotations.version>2.22</jackson-3-annotations.version>
+    <!-- fabric8 8 has Jackson 3 -->
+    <jackson-3.version>3.3.1</jackson-3.version>
+    <jackson-3-annotations.version>2.23</jackson-3-annotations.version>
     <fabric8-8.jars>${project.build.directory}/fabric8-8</fabric8-8.jars>
     <josdk.sample>${project.basedir}/../../docs/samples/josdk</josdk.sample>
   </properties>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>operator-lib-spring-boot-starter</artifactId>
   <name>operator-lib Spring Boot starter</name>
-  <description>Runs the controllers among the beans of a Spring Boot application, version 3.5 or 4.</description>
+  <description>Runs the controllers among the beans of a Spring Boot application.</description>
 
   <properties>
     <module.name>io.operatorlib.spring</module.name>
@@ -46,22 +46,9 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-actuator</artifactId>
+      <artifactId>spring-boot-health</artifactId>
       <version>${spring-boot.version}</version>
       <scope>provided</scope>
-    </dependency>
-    <!-- has the health indicators of Spring Boot 4, which are in another package than those of 3 -->
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-health</artifactId>
-      <version>${spring-boot-4.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
 
     <dependency>
@@ -112,16 +99,6 @@
               <version>${spring-boot.version}</version>
             </path>
           </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- an application has the one or the other -->
-          <classpathDependencyExcludes>
-            <classpathDependencyExclude>org.springframework.boot:spring-boot-health</classpathDependencyExclude>
-          </classpathDependencyExcludes>
         </configuration>
       </plugin>
     </plugins>

@@ -13,7 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <asm.version>9.10.1</asm.version>
+    <asm.version>9.11.1</asm.version>
   </properties>
 
   <dependencies>

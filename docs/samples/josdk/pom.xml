@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
-      <artifactId>operator-framework</artifactId>
+      <artifactId>operator-framework-core</artifactId>
       <version>@josdk.version@</version>
     </dependency>
     <dependency>

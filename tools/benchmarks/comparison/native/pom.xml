@@ -27,7 +27,7 @@
       <plugin>
         <groupId>org.graalvm.buildtools</groupId>
         <artifactId>native-maven-plugin</artifactId>
-        <version>1.1.18</version>
+        <version>1.1.21</version>
         <executions>
           <execution>
             <id>native</id>

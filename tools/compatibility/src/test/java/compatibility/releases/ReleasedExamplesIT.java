@@ -75,7 +75,7 @@ class ReleasedExamplesIT {
         project.test(UNIT_TESTS, QUICK);
     }
 
-    /** Its other test needs Spring Boot 4, and this module has the oldest supported version. */
+    /** Its other test needs Spring Boot's actuator, which this module lacks. */
     @Test
     void theSampleForSpringBootPassesItsSliceTest() throws IOException {
         var project = createProject("spring-boot");

@@ -156,7 +156,7 @@ class ForbiddenCallsTest {
                         .callMethod(MeterRegistry.class, "counter", String.class, Tags.class)
                         .orShould()
                         .callMethod(MeterRegistry.class, "timer", String.class, Tags.class)
-                        .because("the Micrometer of Spring Boot 3 lacks these overloads: use the meter's builder"));
+                        .because("an application's Micrometer may lack these overloads: use the meter's builder"));
     }
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.Checkout;
 import testsupport.Slow;
 
 /** Each sample starts from its packaged form, reconciles a resource over HTTPS, and ends at SIGTERM. */
@@ -44,7 +45,7 @@ class SamplesE2E {
     }
 
     @Test
-    void springBoot4() throws Exception {
+    void springBoot() throws Exception {
         try (var sample = new RunningSample(built("spring-boot"), "-jar", "app.jar")) {
             reconcilesAPage(sample);
             assertThat(sample.stop()).contains("(v4.");
@@ -52,26 +53,10 @@ class SamplesE2E {
     }
 
     @Test
-    void springBoot3() throws Exception {
-        try (var sample = new RunningSample(
-                built("spring-boot-3"),
-                "-cp",
-                CLASS_PATH,
-                "com.example.pages.PagesApplication",
-                "--server.address=127.0.0.1",
-                "--server.port=0")) {
-            reconcilesAPage(sample);
-            String port = sample.awaitLog("Netty started on port (\\d+) ").group(1);
-            sample.awaitPage(port, "/actuator/health/readiness", "UP");
-            assertThat(sample.stop()).contains("(v3.");
-        }
-    }
-
-    @Test
     void theBomLeavesNettyMicrometerAndJUnitToTheFramework() {
-        assertThat(built("spring-boot-3").resolve("dependencies.txt"))
+        assertThat(Checkout.file("operator-lib/bom/pom.xml"))
                 .content()
-                .contains("netty-handler:jar:4.1.", "micrometer-core:jar:1.15.", "junit-jupiter-engine:jar:5.12.");
+                .doesNotContain("io.netty", "io.micrometer", "junit-bom", "junit-jupiter-", "junit-platform");
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The test slice is compiled against Spring Boot 3 and JUnit 5; here it runs on Spring Boot 4 and JUnit 6. */
 @OperatorTest
 class PagesSliceTest {
     private static final String TEXT = "/api/v1/namespaces/default/configmaps/home-text";

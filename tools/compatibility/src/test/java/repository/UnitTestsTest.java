@@ -18,8 +18,10 @@ import testsupport.Checkout;
  * nothing but a JDK.
  */
 class UnitTestsTest {
-    private static final Pattern STARTS_PROCESS = Pattern.compile("\\b(ProcessBuilder|Subprocess)\\b|getRuntime\\(\\)\\.exec");
-    private static final Pattern STRING_OR_COMMENT = Pattern.compile("(?s)\"(?:\\\\.|[^\"\\\\\\n])*+\"|/[*].*?[*]/|//[^\\n]*");
+    private static final Pattern STARTS_PROCESS =
+            Pattern.compile("\\b(ProcessBuilder|Subprocess)\\b|getRuntime\\(\\)\\.exec");
+    private static final Pattern STRING_OR_COMMENT =
+            Pattern.compile("(?s)\"(?:\\\\.|[^\"\\\\\\n])*+\"|/[*].*?[*]/|//[^\\n]*");
 
     /** The name of a class, with its package if the source gives one. */
     private static final Pattern CLASS_NAME = Pattern.compile("\\b(?:[a-z]\\w*+\\.)*+[A-Z]\\w*+");
@@ -29,8 +31,7 @@ class UnitTestsTest {
             "Run", "only integration tests run the program in a JVM of its own",
             "Manifests", "unit tests only read the files, and render no chart",
             "BuildOutput", "unit tests only ask for the paths",
-            "Episodes", "WriteHistoryTest uses only its types",
-            "PrerequisitesTest", "checks a requirement, and runs no command");
+            "Episodes", "a unit test only asks for the order of its faults");
 
     @Test
     void noUnitTestStartsAProcess() {
@@ -68,7 +69,8 @@ class UnitTestsTest {
                         .map(MatchResult::group)
                         .map(used -> used.contains(".") ? used : prefix + used)
                         .distinct()
-                        .forEach(used -> users.computeIfAbsent(used, _ -> new ArrayDeque<>()).add(name));
+                        .forEach(used -> users.computeIfAbsent(used, _ -> new ArrayDeque<>())
+                                .add(name));
             }
             if (STARTS_PROCESS.matcher(code).find()) {
                 chains.put(name, name);

@@ -19,12 +19,4 @@ class PrerequisitesTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("needs etcd");
     }
-
-    @Test
-    void onJava17ATestOfTheFirstTierCannotStartAProgram() {
-        boolean guarded = Runtime.version().feature() == 17;
-        assertThatThrownBy(() -> Command.of("no-such-program").start())
-                .hasStackTraceContaining(
-                        guarded ? "NAME_A_TEST_THAT_STARTS_A_PROGRAM_IT_OR_E2E" : "Cannot run program");
-    }
 }

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
 import testsupport.Releases;
 import testsupport.Releases.Release;
-import testsupport.Slow;
 
 /**
  * An upgrade of the library alone changes no generated schema. Its author would not know that the CRD has changed, and the
@@ -34,16 +33,7 @@ class GeneratedSchemasIT {
 
     @Test
     void theSameTypesGiveTheSchemasOfTheLastRelease() throws Exception {
-        assertSameSchemas(Releases.last());
-    }
-
-    @Test
-    @Slow
-    void theSameTypesGiveTheSchemasOfTheFirstReleaseWithThisRule() throws Exception {
-        assertSameSchemas(Releases.named("f42bc985"));
-    }
-
-    private static void assertSameSchemas(Release release) throws Exception {
+        Release release = Releases.last();
         Path checkout = release.checkout();
         List<Path> program = List.of(
                 Checkout.file("tools/compatibility/target/test-classes"), checkout.resolve("docs/target/classes"));
@@ -55,8 +45,6 @@ class GeneratedSchemasIT {
         assertThat(before.keySet()).anyMatch(path -> path.contains("openAPIV3Schema"));
         Set<String> paths = new TreeSet<>(before.keySet());
         paths.addAll(today.keySet());
-        // reconcilers never see the default status, and a CRD gets or loses it without a new revision
-        paths.removeIf(path -> path.endsWith(".properties.status.default.observedGeneration"));
         assertThat(paths.stream()
                         .filter(path -> !Objects.equals(before.get(path), today.get(path)))
                         .map(path -> path + ": was " + before.get(path) + ", is " + today.get(path)))

@@ -14,13 +14,13 @@ import testsupport.Checkout;
 import testsupport.Releases;
 import testsupport.Slow;
 
-/** Today's conversion and that of 0.2.0 read each other's annotations, as after an upgrade and after a rollback. */
+/** Today's conversion and that of the last release read each other's annotations, as after an upgrade and after a rollback. */
 @Slow
 class PreservedFieldsIT {
     @Test
     @SuppressWarnings("unchecked") // Boards is one
     void clientsSeeTheSameWhicheverReleaseAnswersEachRequest() throws Exception {
-        List<Path> jars = Jars.files(Releases.named("0.2.0").checkout().resolve("etcd-operator/target/lib"), 1);
+        List<Path> jars = Jars.files(Releases.last().checkout().resolve("etcd-operator/target/lib"), 1);
         Path program = Checkout.file("tools/compatibility/target/test-classes");
         try (URLClassLoader loader = Jars.open(Jars.concat(List.of(program), jars))) {
             var released = (BinaryOperator<String>)

@@ -30,18 +30,10 @@ import testsupport.Slow;
  * <p><b>Limits.</b> Tests that need real servers are only compiled. Samples that need a compiler or a framework of their own are left out.
  */
 class ReleasedExamplesIT {
-    /** The release runs {@code WikiChaosTest} only nightly. Its slow tests have a sample of it. */
-    private static final String UNIT_TESTS = ".*(?<!WikiChaos)Test";
+    /** The release runs these two chaos tests only nightly. Its slow tests have a sample of each. */
+    private static final String UNIT_TESTS = ".*(?<!WikiChaos|ValkeyChaos)Test";
 
     private static final String QUICK = "!(slow | large-only) | short-case";
-
-    /** Their operators do not work with each name that their CRDs accept. The changelog's step for that is taken by hand. */
-    private static final List<String> WITH_UNUSABLE_NAMES = List.of(
-            "blog/BlogChaosTest",
-            "cache/CacheChaosTest",
-            "database/DatabaseChaosTest",
-            "portal/PortalChaosTest",
-            "wiki/WikiChaosTest");
 
     private final Path release = Releases.last().checkout();
 
@@ -141,12 +133,6 @@ class ReleasedExamplesIT {
         for (String entry : readList("moved-types.txt")) {
             String[] names = entry.split(" ", 2);
             project.copy(tests, "src/test/java", text -> text.replace(names[0] + ";", names[1] + ";"));
-        }
-        for (String test : WITH_UNUSABLE_NAMES) {
-            Path file = tests.resolve("com/example/" + test + ".java");
-            Files.writeString(
-                    file,
-                    Files.readString(file).replace(".given(", ".exempt(\"acceptedNames\", \"*\", \"known\").given("));
         }
         project.upgrade(readUpgradeCommands());
         return project;

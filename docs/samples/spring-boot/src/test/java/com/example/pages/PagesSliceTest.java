@@ -14,6 +14,9 @@ class PagesSliceTest {
     void aPageGetsItsConfigMap(Sim sim, SimCluster cluster) {
         cluster.create("/apis/example.com/v1/namespaces/default/pages", """
                 {"apiVersion": "example.com/v1", "kind": "Page", "metadata": {"name": "home"}, "spec": {"text": "hello"}}""");
-        sim.eventually(Duration.ofMinutes(1), "the ConfigMap exists", () -> cluster.get(TEXT).isPresent());
+        sim.eventually(
+                Duration.ofMinutes(1),
+                "the ConfigMap exists",
+                () -> cluster.get(TEXT).isPresent());
     }
 }

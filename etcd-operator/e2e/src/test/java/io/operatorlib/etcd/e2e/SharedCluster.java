@@ -70,7 +70,7 @@ public final class SharedCluster implements AutoCloseable {
         private static SharedCluster shared(ExtensionContext context) {
             return context.getRoot()
                     .getStore(ExtensionContext.Namespace.create(SharedCluster.class))
-                    .getOrComputeIfAbsent(SharedCluster.class, _ -> new SharedCluster(), SharedCluster.class);
+                    .computeIfAbsent(SharedCluster.class, _ -> new SharedCluster(), SharedCluster.class);
         }
     }
 

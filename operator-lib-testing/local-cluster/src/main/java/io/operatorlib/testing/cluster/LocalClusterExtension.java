@@ -47,7 +47,7 @@ final class LocalClusterExtension implements ParameterResolver {
         ExtensionContext owner = settings.perTest() ? context : annotated;
         // a store also finds the values of its parents, so the key names the owner
         return owner.getStore(CLUSTERS)
-                .getOrComputeIfAbsent(owner.getUniqueId(), _ -> start(settings), Started.class)
+                .computeIfAbsent(owner.getUniqueId(), _ -> start(settings), Started.class)
                 .cluster();
     }
 
@@ -86,9 +86,7 @@ final class LocalClusterExtension implements ParameterResolver {
         }
     }
 
-    @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
-    private record Started(LocalCluster cluster, Path folder)
-            implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+    private record Started(LocalCluster cluster, Path folder) implements AutoCloseable {
         @Override
         public void close() {
             try {

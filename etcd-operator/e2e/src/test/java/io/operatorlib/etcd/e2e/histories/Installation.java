@@ -96,7 +96,7 @@ final class Installation implements AutoCloseable {
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
             return context.getRoot()
                     .getStore(ExtensionContext.Namespace.create(Installation.class))
-                    .getOrComputeIfAbsent(Installation.class, _ -> start(), Installation.class);
+                    .computeIfAbsent(Installation.class, _ -> start(), Installation.class);
         }
 
         private static Installation start() {

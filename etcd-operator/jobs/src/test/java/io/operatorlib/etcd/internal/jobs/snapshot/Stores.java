@@ -66,7 +66,7 @@ final class Stores implements AutoCloseable {
             Programs.azureServer();
             Programs.gcsServer();
             Programs.etcd();
-            return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).getOrComputeIfAbsent(Stores.class);
+            return context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).computeIfAbsent(Stores.class);
         }
     }
 

@@ -60,7 +60,8 @@
     <google-storage.version>v1-rev20261117-2.9.4</google-storage.version>
     <!-- only an API to compile against: that of the oldest GraalVM for Java 25, 25.0 -->
     <graalvm.version>25.0.4</graalvm.version>
-    <jetcd.version>0.8.8</jetcd.version>
+    <!-- 0.8.8 goes back to vertx-grpc 4.5.32, which does not resolve -->
+    <jetcd.version>0.8.7</jetcd.version>
     <jimfs.version>1.3.2</jimfs.version>
     <josdk.version>5.5.0</josdk.version>
     <kotlin.version>2.5.0</kotlin.version>

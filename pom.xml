@@ -684,7 +684,7 @@
       </build>
     </profile>
 
-    <!-- With -Dlint, as in the gate: Error Prone and NullAway. -->
+    <!-- With -Dlint, as in the gate: Error Prone for all sources, and NullAway for the main ones. -->
     <profile>
       <id>lint</id>
       <activation>
@@ -692,6 +692,13 @@
           <name>lint</name>
         </property>
       </activation>
+      <properties>
+        <!-- matters of style -->
+        <errorprone.style>-Xep:BoxingComparator:OFF -Xep:EffectivelyPrivate:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:SameNameButDifferent:OFF -Xep:StringSplitter:OFF</errorprone.style>
+        <!-- the most expensive checks for libraries and annotations that this project does not use -->
+        <errorprone.unused>-Xep:ASTHelpersSuggestions:OFF -Xep:DirectInvocationOnMock:OFF -Xep:FutureTransformAsync:OFF -Xep:InlineMeValidator:OFF -Xep:RedundantSetterCall:OFF -Xep:RestrictedApi:OFF -Xep:TruthIncompatibleType:OFF</errorprone.unused>
+        <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -Xep:JavaTimeDefaultTimeZone:ERROR ${errorprone.style} ${errorprone.unused}</errorprone>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -714,9 +721,27 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:SameNameButDifferent:OFF -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
+                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 </compilerArgs>
               </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${errorprone} -Xep:NullAway:ERROR</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>

@@ -292,8 +292,7 @@ class ShopMigrationIT {
                 .withLeaseNamespace("default")
                 .withIdentity("josdk")
                 .withRetryPeriod(Duration.ofMillis(300))
-                .withExitOnStopLeading(false)
-                .build();
+                .buildForTest(false);
         josdk = new Operator(ConfigurationService.newOverriddenConfigurationService(
                 settings -> settings.withKubernetesClient(connect()).withLeaderElectionConfiguration(election)));
         josdk.register(new ShopReconciler(billing));

@@ -46,7 +46,7 @@ public final class ClusterClient {
     private final Duration timeout;
 
     ClusterClient(KubeApi api, Duration timeout) {
-        if (timeout.isNegative() || timeout.isZero()) {
+        if (!timeout.isPositive()) {
             throw new IllegalArgumentException("the timeout must be positive, not " + timeout);
         }
         this.api = Objects.requireNonNull(api);

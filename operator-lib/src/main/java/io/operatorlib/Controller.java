@@ -540,7 +540,7 @@ public final class Controller<S, T> {
      * when many hang like that for five minutes, the operator reports itself as unhealthy.
      */
     public Controller<S, T> deadline(Duration time) {
-        if (time.isNegative() || time.isZero()) {
+        if (!time.isPositive()) {
             throw new IllegalArgumentException("a reconcile needs some time, not " + time);
         }
         return new Controller<>(declared.withDeadline(time));

@@ -114,14 +114,12 @@ public final class Members<E> {
     public Rollout rollout(Observed<?, ?> seen, V1StatefulSet set, BiFunction<E, Integer, ExternalAction> drain) {
         check(seen, set);
         var planner = new MemberPlanner(seen, set, declared);
-        ExternalState<E> answer = seen.externalState(state);
-        MemberPlanner.Decision decision = answer instanceof ExternalState.Known<E> known
-                ? planner.decide(
-                        countedOn.apply(known.value()),
-                        seen.hasOutdatedAnswer(),
-                        member -> drain.apply(known.value(), member))
-                : planner.decideWithout("the poll of " + state.getSimpleName() + " has no answer: "
-                        + ((ExternalState.Unknown<E>) answer).reason());
+        MemberPlanner.Decision decision = switch (seen.externalState(state)) {
+            case ExternalState.Known<E>(var value) ->
+                planner.decide(countedOn.apply(value), seen.hasOutdatedAnswer(), member -> drain.apply(value, member));
+            case ExternalState.Unknown<E> unknown ->
+                planner.decideWithout("the poll of " + state.getSimpleName() + " has no answer: " + unknown.reason());
+        };
         var spec = Codec.SHARED.copyModel(V1StatefulSetSpec.class, Objects.requireNonNull(set.getSpec()));
         var meta = Codec.SHARED.copyModel(V1ObjectMeta.class, set.getMetadata());
         decision.records().forEach(meta::putAnnotationsItem);

@@ -581,13 +581,26 @@ public final class Plan<T> {
     private static List<Step> removeReports(List<Step> sequence) {
         var kept = new ArrayList<Step>();
         for (Step step : sequence) {
-            if (step instanceof Step.Independent) {
-                List<Step> parts = removeReports(step.parts());
-                if (!parts.isEmpty()) {
-                    kept.add(new Step.Independent(parts));
+            switch (step) {
+                case Step.Independent(var all) -> {
+                    List<Step> parts = removeReports(all);
+                    if (!parts.isEmpty()) {
+                        kept.add(new Step.Independent(parts));
+                    }
                 }
-            } else if (!(step instanceof Step.Report)) {
-                kept.add(step);
+                case Step.Report _ -> {}
+                case Step.OnBuilt _,
+                        Step.OnObserved _,
+                        Step.Action _,
+                        Step.DryRun _,
+                        Step.Prune _,
+                        Step.Remember _,
+                        Step.ApplyExternal _,
+                        Step.PruneExternal _,
+                        Step.Expanded _,
+                        Step.Wait _,
+                        Step.Compound _,
+                        Step.Together _ -> kept.add(step);
             }
         }
         return kept;

@@ -96,7 +96,7 @@ public final class PodCommand {
     }
 
     private static Duration checkTimeout(Duration time) {
-        if (time.isNegative() || time.isZero() || time.compareTo(LONGEST_TIMEOUT) > 0) {
+        if (!time.isPositive() || time.compareTo(LONGEST_TIMEOUT) > 0) {
             throw new IllegalArgumentException(
                     "a command's timeout must be positive and at most one hour, not " + time);
         }

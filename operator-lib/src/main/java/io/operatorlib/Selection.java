@@ -64,10 +64,11 @@ public final class Selection<K extends KubernetesObject, V> {
     }
 
     private static Class<?> typeOf(ObjectKind<?> kind) {
-        if (kind instanceof ModelKind<?> model) {
-            return model.type();
-        }
-        return kind instanceof UntypedKind ? DynamicKubernetesObject.class : CustomObject.class;
+        return switch (kind) {
+            case ModelKind<?> model -> model.type();
+            case UntypedKind _ -> DynamicKubernetesObject.class;
+            case Kind<?, ?> _ -> CustomObject.class;
+        };
     }
 
     /** The kind of the objects; empty if only their class is given, which is then that of a built-in kind. */
@@ -83,7 +84,10 @@ public final class Selection<K extends KubernetesObject, V> {
     }
 
     static Object name(ObjectKind<?> kind) {
-        return kind instanceof ModelKind<?> model ? model.type() : KindRef.of(kind);
+        return switch (kind) {
+            case ModelKind<?> model -> model.type();
+            case UntypedKind _, Kind<?, ?> _ -> KindRef.of(kind);
+        };
     }
 
     /** Selects only objects that have this label. */

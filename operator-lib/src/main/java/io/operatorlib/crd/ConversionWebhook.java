@@ -42,15 +42,16 @@ public record ConversionWebhook(Address at, String authorities) {
     /** The value of the CRD's {@code spec.conversion}. */
     JsonObject tree() {
         var client = new JsonObject();
-        if (at instanceof AtService service) {
-            var tree = new JsonObject();
-            tree.addProperty("namespace", service.namespace());
-            tree.addProperty("name", service.name());
-            tree.addProperty("path", service.path());
-            tree.addProperty("port", service.port());
-            client.add("service", tree);
-        } else if (at instanceof AtUrl url) {
-            client.addProperty("url", url.url());
+        switch (at) {
+            case AtService(var namespace, var name, var port, var path) -> {
+                var tree = new JsonObject();
+                tree.addProperty("namespace", namespace);
+                tree.addProperty("name", name);
+                tree.addProperty("path", path);
+                tree.addProperty("port", port);
+                client.add("service", tree);
+            }
+            case AtUrl(var url) -> client.addProperty("url", url);
         }
         if (!authorities.isEmpty()) {
             client.addProperty(

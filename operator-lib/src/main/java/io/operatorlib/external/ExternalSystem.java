@@ -197,7 +197,7 @@ public final class ExternalSystem<S, T> {
     }
 
     private static Duration check(String setting, Duration time) {
-        if (time.isNegative() || time.isZero() || time.compareTo(LONGEST) > 0) {
+        if (!time.isPositive() || time.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException(setting + " must be positive and at most one day, not " + time);
         }
         return time;

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 /** The scheduler for production: the machine's clock, threads and randomness. */
 public final class RealScheduler implements Scheduler {
     private static final Logger LOG = Loggers.get(RealScheduler.class);
-    private static final ThreadFactory DAEMONS = RealScheduler::daemon;
+    private static final ThreadFactory DAEMONS = Thread.ofPlatform().daemon().factory();
 
     // secure, because passwords are generated from it, too
     private final SecureRandom random = new SecureRandom();
@@ -30,12 +30,6 @@ public final class RealScheduler implements Scheduler {
     public RealScheduler(ThreadFactory threads, InstantSource clock) {
         this.threads = threads;
         this.clock = clock;
-    }
-
-    private static Thread daemon(Runnable body) {
-        var thread = new Thread(body);
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

@@ -14,7 +14,7 @@ public final class Termination implements AutoCloseable {
     private final Thread hook;
 
     private Termination(Duration patience) {
-        this.hook = new Thread(() -> hold(patience), "termination");
+        this.hook = Thread.ofPlatform().name("termination").unstarted(() -> hold(patience));
     }
 
     /**

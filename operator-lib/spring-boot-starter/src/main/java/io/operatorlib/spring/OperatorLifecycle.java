@@ -80,9 +80,10 @@ public final class OperatorLifecycle implements SmartLifecycle {
                 Thread.currentThread().interrupt();
             }
         };
-        var thread = new Thread(waiting, operator.name() + " keeps the JVM alive");
-        thread.setDaemon(false);
-        thread.start();
+        Thread.ofPlatform()
+                .name(operator.name() + " keeps the JVM alive")
+                .daemon(false)
+                .start(waiting);
         return latch;
     }
 

@@ -28,15 +28,22 @@ final class InitialEvents {
 
     /** Handles the next element of the stream, and tells whether this part continues. */
     boolean takes(ApiWatch.Next next) {
-        if (next instanceof ApiWatch.Line line) {
-            try {
-                event(LargeSpecs.parseEvent(line.json()));
-            } catch (CodecException e) {
-                problem = "an event cannot be parsed: " + e.getMessage();
+        switch (next) {
+            case ApiWatch.Line(var json) -> {
+                try {
+                    event(LargeSpecs.parseEvent(json));
+                } catch (CodecException e) {
+                    problem = "an event cannot be parsed: " + e.getMessage();
+                }
             }
-        } else {
-            silent = next instanceof ApiWatch.Idle;
-            problem = silent ? "the stream sent nothing for too long" : "the stream ended before all objects were sent";
+            case ApiWatch.Idle _ -> {
+                silent = true;
+                problem = "the stream sent nothing for too long";
+            }
+            case ApiWatch.Ended _ -> {
+                silent = false;
+                problem = "the stream ended before all objects were sent";
+            }
         }
         return !complete() && problem.isEmpty();
     }

@@ -37,10 +37,10 @@ final class WatchStream {
 
     /** Handles the next element of the stream, and tells whether the stream continues. */
     boolean takes(ApiWatch.Next next) {
-        if (next instanceof ApiWatch.Line line) {
-            event(line.json());
-        } else {
-            end = next instanceof ApiWatch.Idle ? End.SILENT : End.CLOSED;
+        switch (next) {
+            case ApiWatch.Line(var json) -> event(json);
+            case ApiWatch.Idle _ -> end = End.SILENT;
+            case ApiWatch.Ended _ -> end = End.CLOSED;
         }
         return end == End.OPEN;
     }

@@ -142,8 +142,11 @@ public final class CrdClient {
             while (next instanceof ApiWatch.Line line && isNoChange(line.json(), known)) {
                 next = watch.next(atMost);
             }
-            return !(next instanceof ApiWatch.Ended)
-                    && !(next instanceof ApiWatch.Line line && line.json().startsWith(ERROR));
+            return switch (next) {
+                case ApiWatch.Line(var json) -> !json.startsWith(ERROR);
+                case ApiWatch.Idle _ -> true;
+                case ApiWatch.Ended _ -> false;
+            };
         } catch (ApiException _) {
             return false;
         }

@@ -392,59 +392,65 @@ final class ControllerLoop<S, T> {
         attempt.endTrace(result.end());
         fresh.end(key, classify(result.end()), took, scheduler.nanoTime());
         explanations.reconciled(key, new Explanations.Reconciled(scheduler.now(), took, because, result));
-        if (result.end() instanceof End.Failed failed) {
-            // after the back-off, or later if the server asked for that or only a change can help
-            metrics.ended(LoopMetrics.Result.ERROR, took);
-            metrics.failed(failed.failure(), state.outcomes);
-            log.failed(key, failed.failure(), result, took);
-            reasons.note(key, "it had failed");
-            queue.retry(key, failed.failure().atLeast());
-            failed.requeueAfter().ifPresent(time -> queue.addAfter(key, time));
-            endWrites(key, result, Optional.empty());
-            return;
+        if (!(result.end() instanceof End.Failed)) {
+            log.reconciled(key, result, took);
         }
-        log.reconciled(key, result, took);
-        if (result.end() instanceof End.Stale) {
-            // after the back-off: the cache may need a moment to catch up
-            metrics.ended(LoopMetrics.Result.REQUEUE, took);
-            reasons.note(key, "its last observation was out of date");
-            queue.retry(key);
-            endWrites(key, result, Optional.empty());
-        } else if (result.end() instanceof End.Delayed delayed) {
-            // later, unless something else changes before; the same reasons still hold
-            metrics.ended(LoopMetrics.Result.REQUEUE, took);
-            queue.addAfter(key, delayed.time());
-            because.forEach(reason -> reasons.note(key, reason));
-        } else if (result.end() instanceof End.AwaitingWrites) {
-            // on the event about the write; the same reasons still hold
-            metrics.ended(LoopMetrics.Result.REQUEUE, took);
-            queue.addAfter(key, FALLBACK);
-            because.forEach(reason -> reasons.note(key, reason));
-        } else if (result.end() instanceof End.Done done) {
-            // on the next event, or after the time that the plan asks for
-            Optional<Duration> requeueAfter = done.requeueAfter();
-            metrics.ended(
-                    requeueAfter.isPresent() ? LoopMetrics.Result.REQUEUE_AFTER : LoopMetrics.Result.SUCCESS, took);
-            if (state.outcomes.of(key) instanceof Outcome.Failed waiting) {
-                metrics.exposeFailing(waiting.reason(), state.outcomes);
+        switch (result.end()) {
+            case End.Failed(var failure, var requeueAfter) -> {
+                // after the back-off, or later if the server asked for that or only a change can help
+                metrics.ended(LoopMetrics.Result.ERROR, took);
+                metrics.failed(failure, state.outcomes);
+                log.failed(key, failure, result, took);
+                reasons.note(key, "it had failed");
+                queue.retry(key, failure.atLeast());
+                requeueAfter.ifPresent(time -> queue.addAfter(key, time));
+                endWrites(key, result, Optional.empty());
             }
-            result.observed().ifPresent(watchdog::done);
-            queue.settle(key);
-            endWrites(key, result, requeueAfter);
-            requeueAfter.ifPresent(time -> {
-                reasons.note(key, "its last plan asked for it");
-                setTimer(key, time);
-            });
-            done.repeatAfter().ifPresent(time -> {
-                reasons.note(key, "a part of its last plan had to wait");
-                setTimer(key, time);
-            });
-        } else {
-            // the resource does not exist: only if it is created again
-            metrics.ended(LoopMetrics.Result.SUCCESS, took);
-            watchdog.forget(key);
-            state.observer.forgetSecretsIfGone(key);
-            queue.settle(key);
+            case End.Stale _ -> {
+                // after the back-off: the cache may need a moment to catch up
+                metrics.ended(LoopMetrics.Result.REQUEUE, took);
+                reasons.note(key, "its last observation was out of date");
+                queue.retry(key);
+                endWrites(key, result, Optional.empty());
+            }
+            case End.Delayed(var time) -> {
+                // later, unless something else changes before; the same reasons still hold
+                metrics.ended(LoopMetrics.Result.REQUEUE, took);
+                queue.addAfter(key, time);
+                because.forEach(reason -> reasons.note(key, reason));
+            }
+            case End.AwaitingWrites _ -> {
+                // on the event about the write; the same reasons still hold
+                metrics.ended(LoopMetrics.Result.REQUEUE, took);
+                queue.addAfter(key, FALLBACK);
+                because.forEach(reason -> reasons.note(key, reason));
+            }
+            case End.Done(var requeueAfter, var repeatAfter) -> {
+                // on the next event, or after the time that the plan asks for
+                metrics.ended(
+                        requeueAfter.isPresent() ? LoopMetrics.Result.REQUEUE_AFTER : LoopMetrics.Result.SUCCESS, took);
+                if (state.outcomes.of(key) instanceof Outcome.Failed waiting) {
+                    metrics.exposeFailing(waiting.reason(), state.outcomes);
+                }
+                result.observed().ifPresent(watchdog::done);
+                queue.settle(key);
+                endWrites(key, result, requeueAfter);
+                requeueAfter.ifPresent(time -> {
+                    reasons.note(key, "its last plan asked for it");
+                    setTimer(key, time);
+                });
+                repeatAfter.ifPresent(time -> {
+                    reasons.note(key, "a part of its last plan had to wait");
+                    setTimer(key, time);
+                });
+            }
+            case End.Gone _ -> {
+                // the resource does not exist: only if it is created again
+                metrics.ended(LoopMetrics.Result.SUCCESS, took);
+                watchdog.forget(key);
+                state.observer.forgetSecretsIfGone(key);
+                queue.settle(key);
+            }
         }
     }
 
@@ -454,13 +460,12 @@ final class ControllerLoop<S, T> {
     }
 
     private static FreshKeys.End classify(End end) {
-        if (end instanceof End.Done) {
-            return FreshKeys.End.DONE;
-        }
-        if (end instanceof End.Failed) {
-            return FreshKeys.End.FAILED;
-        }
-        return end instanceof End.Gone ? FreshKeys.End.GONE : FreshKeys.End.UNFINISHED;
+        return switch (end) {
+            case End.Done _ -> FreshKeys.End.DONE;
+            case End.Failed _ -> FreshKeys.End.FAILED;
+            case End.Gone _ -> FreshKeys.End.GONE;
+            case End.Stale _, End.AwaitingWrites _, End.Delayed _ -> FreshKeys.End.UNFINISHED;
+        };
     }
 
     private void endWrites(ResourceKey key, ReconcileResult result, Optional<Duration> requeueAfter) {

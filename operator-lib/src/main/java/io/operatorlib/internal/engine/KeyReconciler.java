@@ -571,13 +571,12 @@ final class KeyReconciler<S, T> {
     }
 
     private static End end(ImperativeReconciler.Answer answer, Optional<Meta> observed) {
-        if (answer instanceof ImperativeReconciler.Answer.Again) {
-            return new End.Stale("the reconciler asked to be called again");
-        }
-        if (answer instanceof ImperativeReconciler.Answer.Later later) {
-            return new End.Done(Optional.of(later.time()));
-        }
-        return observed.isEmpty() ? new End.Gone() : new End.Done(Optional.empty());
+        return switch (answer) {
+            case ImperativeReconciler.Answer.Again _ -> new End.Stale("the reconciler asked to be called again");
+            case ImperativeReconciler.Answer.Later(var time) -> new End.Done(Optional.of(time));
+            case ImperativeReconciler.Answer.Done _ ->
+                observed.isEmpty() ? new End.Gone() : new End.Done(Optional.empty());
+        };
     }
 
     /** The result of an attempt that exceeded its deadline. The next attempt reports it in the status. */

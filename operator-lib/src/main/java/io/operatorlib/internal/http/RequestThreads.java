@@ -60,11 +60,7 @@ final class RequestThreads implements Executor, AutoCloseable {
     }
 
     private static ThreadFactory daemons(String name) {
-        return body -> {
-            var thread = new Thread(body, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+        return Thread.ofPlatform().name(name).daemon().factory();
     }
 
     private RequestThreads(String name, ExecutorService threads, Duration longestHead) {

@@ -123,7 +123,7 @@ public final class WebhookServer implements WebhookListener {
      */
     static Duration longestWait(long jvmSeconds) {
         return Duration.ofSeconds(
-                jvmSeconds <= 0 ? LONGEST_WAIT_SECONDS : Math.min(LONGEST_WAIT_SECONDS, Math.max(1, jvmSeconds - 2)));
+                jvmSeconds <= 0 ? LONGEST_WAIT_SECONDS : Math.clamp(jvmSeconds - 2, 1, LONGEST_WAIT_SECONDS));
     }
 
     static WebhookServer start(

@@ -58,12 +58,12 @@ final class PathWriter extends JsonWriter {
     }
 
     private JsonWriter end() {
-        steps.remove(steps.size() - 1);
+        steps.removeLast();
         return advance();
     }
 
     private JsonWriter advance() {
-        if (!steps.isEmpty() && steps.get(steps.size() - 1) instanceof Integer index) {
+        if (!steps.isEmpty() && steps.getLast() instanceof Integer index) {
             steps.set(steps.size() - 1, index + 1);
         }
         return this;

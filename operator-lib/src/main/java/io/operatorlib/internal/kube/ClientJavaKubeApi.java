@@ -30,7 +30,6 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -197,13 +196,13 @@ public final class ClientJavaKubeApi implements KubeApi {
     }
 
     static ThreadPoolExecutor threads(String name) {
-        var count = new AtomicInteger();
         return new ThreadPoolExecutor(
-                0, MOST_CALLS, IDLE_THREAD.toSeconds(), TimeUnit.SECONDS, new SynchronousQueue<>(), body -> {
-                    var thread = new Thread(body, name + "-" + count.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                0,
+                MOST_CALLS,
+                IDLE_THREAD.toSeconds(),
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                Thread.ofPlatform().name(name + "-", 1).daemon().factory());
     }
 
     @Override

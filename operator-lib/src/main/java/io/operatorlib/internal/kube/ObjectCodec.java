@@ -110,13 +110,13 @@ public final class ObjectCodec {
      */
     @SuppressWarnings("unchecked") // a selection's class is that of its kind
     public static <K extends KubernetesObject> K decode(Codec codec, Selection<K, ?> selection, JsonObject json) {
-        ObjectKind<K> kind = selection.kind().orElse(null);
-        if (kind instanceof UntypedKind) {
-            return (K) decodeUntyped(json);
-        }
-        return kind == null || kind instanceof ModelKind
-                ? codec.decode(selection.type(), json)
-                : (K) custom(codec, (Kind<?, ?>) (ObjectKind<?>) kind, json);
+        ObjectKind<?> kind = selection.kind().orElse(null);
+        return switch (kind) {
+            case null -> codec.decode(selection.type(), json);
+            case ModelKind<?> _ -> codec.decode(selection.type(), json);
+            case UntypedKind _ -> (K) decodeUntyped(json);
+            case Kind<?, ?> own -> (K) custom(codec, own, json);
+        };
     }
 
     /**

@@ -3,7 +3,6 @@ package io.operatorlib.internal.leader;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.leader.LeaseMachine.Attempt;
-import io.operatorlib.internal.leader.LeaseMachine.Decision;
 import io.operatorlib.internal.leader.LeaseMachine.Leading;
 import io.operatorlib.internal.leader.LeaseMachine.Waiting;
 import io.operatorlib.internal.log.Loggers;
@@ -169,19 +168,19 @@ public final class LeaseLoop {
     // ---- standing by ----
 
     private void standBy() throws InterruptedException {
-        Decision decision = machine.decide(scheduler.nanoTime(), scheduler.now());
-        if (decision instanceof LeaseMachine.Look) {
-            seen(client.look(look()));
-        } else if (decision instanceof LeaseMachine.Write write && eligible.getAsBoolean()) {
-            write(write.lease());
-        } else {
-            Duration left = decision instanceof LeaseMachine.Rest rest
-                    ? Duration.ofNanos(Math.max(0, rest.until() - scheduler.nanoTime()))
-                    : ELIGIBLE_SOON;
-            Duration patience = watch.open() ? election.retry() : soon();
-            restWatching(left.compareTo(patience) < 0 ? left : patience);
+        switch (machine.decide(scheduler.nanoTime(), scheduler.now())) {
+            case LeaseMachine.Look _ -> seen(client.look(look()));
+            case LeaseMachine.Write(var lease) when eligible.getAsBoolean() -> write(lease);
+            case LeaseMachine.Rest(var until) ->
+                restAtMost(Duration.ofNanos(Math.max(0, until - scheduler.nanoTime())));
+            case LeaseMachine.Write _, LeaseMachine.Lapse _ -> restAtMost(ELIGIBLE_SOON);
         }
         beginIfLeading();
+    }
+
+    private void restAtMost(Duration left) throws InterruptedException {
+        Duration patience = watch.open() ? election.retry() : soon();
+        restWatching(left.compareTo(patience) < 0 ? left : patience);
     }
 
     private void restWatching(Duration atMost) throws InterruptedException {
@@ -248,14 +247,12 @@ public final class LeaseLoop {
             gate.await(ticket, election.retry());
             return;
         }
-        Decision decision = machine.decide(scheduler.nanoTime(), scheduler.now());
-        if (decision instanceof LeaseMachine.Write write) {
-            write(write.lease());
-        } else if (decision instanceof LeaseMachine.Look) {
-            seen(client.look(renewal()));
-        } else if (decision instanceof LeaseMachine.Rest rest) {
-            long left = rest.until() - scheduler.nanoTime();
-            gate.await(ticket, Duration.ofNanos(Math.max(0, left)));
+        switch (machine.decide(scheduler.nanoTime(), scheduler.now())) {
+            case LeaseMachine.Write(var lease) -> write(lease);
+            case LeaseMachine.Look _ -> seen(client.look(renewal()));
+            case LeaseMachine.Rest(var until) ->
+                gate.await(ticket, Duration.ofNanos(Math.max(0, until - scheduler.nanoTime())));
+            case LeaseMachine.Lapse _ -> {} // the term has ended too, so the next round cuts its work off
         }
         machine.validUntil().ifPresent(present.term()::renewed);
     }

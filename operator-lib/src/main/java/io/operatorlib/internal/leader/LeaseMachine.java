@@ -111,21 +111,18 @@ public record LeaseMachine(
         if (unanswered.isPresent() && !unanswered.get().lookedFor()) {
             return new Look();
         }
-        if (standing instanceof Waiting waiting) {
-            return now - waiting.free() >= 0
-                    ? new Write(waiting.seen().acquired(me, election.duration(), highest + 1, wall))
-                    : new Rest(waiting.free());
-        }
-        if (standing instanceof Leading leading) {
-            long due = leading.renewed()
-                    + election.retry().toNanos()
-                            / 4
-                            * 3; // 3/4 of the retry period: watching candidates need no extra GET
-            return now - due >= 0
-                    ? new Write(leading.mine().renewed(me, election.duration(), wall))
-                    : new Rest(Math.min(due, validUntil(leading)));
-        }
-        return new Look();
+        return switch (standing) {
+            case Unknown _ -> new Look();
+            case Waiting(var seen, var free) ->
+                now - free >= 0 ? new Write(seen.acquired(me, election.duration(), highest + 1, wall)) : new Rest(free);
+            case Leading leading -> {
+                // 3/4 of the retry period: watching candidates need no extra GET
+                long due = leading.renewed() + election.retry().toNanos() / 4 * 3;
+                yield now - due >= 0
+                        ? new Write(leading.mine().renewed(me, election.duration(), wall))
+                        : new Rest(Math.min(due, validUntil(leading)));
+            }
+        };
     }
 
     /** The state after the Lease was read or a watch event arrived; {@link Lease#none} if the Lease does not exist. */
@@ -135,10 +132,11 @@ public record LeaseMachine(
         if (unanswered.isPresent() && lease.sameSpec(unanswered.get().lease())) {
             next = new Leading(lease, unanswered.get().began());
             open = Optional.empty();
-        } else if (standing instanceof Leading leading) {
-            next = stillLeading(leading, lease, now);
         } else {
-            next = waiting(lease, now);
+            next = switch (standing) {
+                case Leading leading -> stillLeading(leading, lease, now);
+                case Waiting _, Unknown _ -> waiting(lease, now);
+            };
         }
         return new LeaseMachine(election, me, next, open, Math.max(highest, lease.term()));
     }
@@ -195,22 +193,21 @@ public record LeaseMachine(
 
     /** The Lease to write in order to release it; empty if this candidate does not hold it. */
     public Optional<Lease> release(Instant wall) {
-        if (standing instanceof Leading leading && leading.mine().stored()) {
-            return Optional.of(leading.mine().released(wall));
-        }
-        return standing instanceof Waiting waiting
-                        && waiting.seen().stored()
-                        && waiting.seen().holder().equals(me)
-                ? Optional.of(waiting.seen().released(wall))
-                : Optional.empty();
+        return switch (standing) {
+            case Leading(var mine, var _) when mine.stored() -> Optional.of(mine.released(wall));
+            case Waiting(var seen, var _)
+            when seen.stored() && seen.holder().equals(me) -> Optional.of(seen.released(wall));
+            case Leading _, Waiting _, Unknown _ -> Optional.empty();
+        };
     }
 
     /** The last known holder of the Lease; empty if there is none. */
     public String holder() {
-        if (standing instanceof Waiting waiting) {
-            return waiting.seen().holder();
-        }
-        return standing instanceof Leading ? me : "";
+        return switch (standing) {
+            case Waiting(var seen, var _) -> seen.holder();
+            case Leading _ -> me;
+            case Unknown _ -> "";
+        };
     }
 
     /** Tells whether the Lease may be claimed, because no other candidate may write any more. */

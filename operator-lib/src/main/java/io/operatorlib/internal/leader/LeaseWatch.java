@@ -33,18 +33,20 @@ final class LeaseWatch {
         if (open == null) {
             return Optional.empty();
         }
-        ApiWatch.Next next = open.next(atMost);
-        if (next instanceof ApiWatch.Line line) {
-            Optional<Lease> changed = changed(line.json(), known);
-            if (changed.isEmpty()) {
-                close();
+        return switch (open.next(atMost)) {
+            case ApiWatch.Line(var json) -> {
+                Optional<Lease> changed = changed(json, known);
+                if (changed.isEmpty()) {
+                    close();
+                }
+                yield changed;
             }
-            return changed;
-        }
-        if (next instanceof ApiWatch.Ended) {
-            close();
-        }
-        return Optional.empty();
+            case ApiWatch.Idle _ -> Optional.empty();
+            case ApiWatch.Ended _ -> {
+                close();
+                yield Optional.empty();
+            }
+        };
     }
 
     private @Nullable ApiWatch begin(Lease known, Duration opening) {

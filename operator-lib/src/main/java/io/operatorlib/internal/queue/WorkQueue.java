@@ -121,7 +121,7 @@ public final class WorkQueue<K> {
             if (shutDown) {
                 return;
             }
-            if (delay.isZero() || delay.isNegative()) {
+            if (!delay.isPositive()) {
                 addNow(key, now, State.RUNNING_AGAIN, Priority.NORMAL);
             } else {
                 delayed.putIfEarlier(key, now + toNanos(delay));

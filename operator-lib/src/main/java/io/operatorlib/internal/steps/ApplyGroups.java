@@ -68,10 +68,24 @@ public final class ApplyGroups {
     }
 
     private static @Nullable KubernetesObject findMovable(Step step) {
-        if (step instanceof Step.RollOut rollout) {
-            return rollout.awaited() || keepsPlace(rollout.workload()) ? null : rollout.workload();
-        }
-        return step instanceof Step.Apply apply && !keepsPlace(apply.object()) ? apply.object() : null;
+        return switch (step) {
+            case Step.RollOut rollout when !rollout.awaited() && !keepsPlace(rollout.workload()) -> rollout.workload();
+            case Step.Apply(var object) when !keepsPlace(object) -> object;
+            case Step.OnBuilt _,
+                    Step.OnObserved _,
+                    Step.Action _,
+                    Step.DryRun _,
+                    Step.Prune _,
+                    Step.Remember _,
+                    Step.ApplyExternal _,
+                    Step.PruneExternal _,
+                    Step.Expanded _,
+                    Step.Wait _,
+                    Step.Report _,
+                    Step.Compound _,
+                    Step.Together _,
+                    Step.Independent _ -> null;
+        };
     }
 
     /** A Job does something, so the steps around it may rely on its place. */

@@ -33,12 +33,27 @@ public final class PlanTree {
 
     /** Tells whether a step stores a value on the resource, or has done so in an earlier plan. */
     public boolean storesValues() {
-        return all.stream()
-                .anyMatch(step -> step instanceof Step.Remember
-                        || step instanceof Step.Generate
-                        || (step instanceof Step.RollOut rollout && rollout.workload() instanceof V1Job)
-                        || (step instanceof Step.Action action
-                                && action.record().isPresent()));
+        return all.stream().anyMatch(PlanTree::storesValue);
+    }
+
+    private static boolean storesValue(Step step) {
+        return switch (step) {
+            case Step.Remember _, Step.Generate _ -> true;
+            case Step.RollOut rollout -> rollout.workload() instanceof V1Job;
+            case Step.Action action -> action.record().isPresent();
+            case Step.OnBuilt _,
+                    Step.OnObserved _,
+                    Step.DryRun _,
+                    Step.Prune _,
+                    Step.ApplyExternal _,
+                    Step.PruneExternal _,
+                    Step.Expanded _,
+                    Step.Wait _,
+                    Step.Report _,
+                    Step.Together _,
+                    Step.Independent _,
+                    Step.PerformOnClaims _ -> false;
+        };
     }
 
     /** The steps of one type at any depth, in order. */
@@ -55,14 +70,25 @@ public final class PlanTree {
     private void index(List<Step> steps, boolean byAuthor) {
         for (Step step : steps) {
             all.add(step);
-            if (step instanceof Step.RollOut rollout && rollout.workload() instanceof V1Job job) {
-                singles.add(new Step.Keep(job)); // the plan still names a Job that has succeeded and is gone
-            } else if (step.parts().isEmpty()
-                    && !(step instanceof Step.Compound
-                            || step instanceof Step.Independent
-                            || step instanceof Step.Report
-                            || step instanceof Step.Wait)) {
-                singles.add(step);
+            switch (step) {
+                // the plan still names a Job that has succeeded and is gone
+                case Step.RollOut rollout
+                when rollout.workload() instanceof V1Job job -> singles.add(new Step.Keep(job));
+                case Step.Compound _, Step.Independent _, Step.Report _, Step.Wait _ -> {}
+                case Step.OnBuilt _,
+                        Step.OnObserved _,
+                        Step.Action _,
+                        Step.DryRun _,
+                        Step.Prune _,
+                        Step.Remember _,
+                        Step.ApplyExternal _,
+                        Step.PruneExternal _,
+                        Step.Expanded _,
+                        Step.Together _ -> {
+                    if (step.parts().isEmpty()) {
+                        singles.add(step);
+                    }
+                }
             }
             if (byAuthor && step instanceof Step.Remember value) {
                 values.add(value);

@@ -56,7 +56,7 @@ public record TrustPath(List<X509Certificate> certificates) {
         int signatures = 0;
         while (!open.isEmpty()) {
             var path = open.remove();
-            var last = path.get(path.size() - 1);
+            var last = path.getLast();
             if (trusted.contains(last)) {
                 found.add(new TrustPath(path));
                 continue;

@@ -118,7 +118,7 @@ public record Fabric8Serializer(KubernetesSerialization serialization) implement
                 }
             }
             return parent instanceof JsonObject object
-                    && object.remove(path.get(path.size() - 1).toString()) != null;
+                    && object.remove(path.getLast().toString()) != null;
         }
     }
 }

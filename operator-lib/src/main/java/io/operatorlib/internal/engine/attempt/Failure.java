@@ -193,7 +193,7 @@ public record Failure(StepFailure what, Duration atLeast) {
         return switch (step.type()) {
             case ACTION -> Cause.ACTION_FAILED;
             case PLAN -> Cause.RECONCILER_FAILED;
-            default -> otherwise;
+            case CREATE, DRY_RUN, GENERATE, APPLY, PATCH, DELETE, OTHER -> otherwise;
         };
     }
 

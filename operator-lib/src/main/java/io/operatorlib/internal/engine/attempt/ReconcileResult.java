@@ -55,19 +55,14 @@ public record ReconcileResult(End end, Optional<Meta> observed, List<String> pla
 
         /** The end in one word, for logs and traces. */
         default String word() {
-            if (this instanceof Done) {
-                return "done";
-            }
-            if (this instanceof Stale) {
-                return "out_of_date";
-            }
-            if (this instanceof AwaitingWrites) {
-                return "waiting_for_own_writes";
-            }
-            if (this instanceof Delayed) {
-                return "delayed";
-            }
-            return this instanceof Gone ? "gone" : "failed";
+            return switch (this) {
+                case Done _ -> "done";
+                case Stale _ -> "out_of_date";
+                case AwaitingWrites _ -> "waiting_for_own_writes";
+                case Delayed _ -> "delayed";
+                case Gone _ -> "gone";
+                case Failed _ -> "failed";
+            };
         }
     }
 

@@ -4,7 +4,6 @@ import io.operatorlib.ExternalState;
 import io.operatorlib.Meta;
 import io.operatorlib.Outcome;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.engine.attempt.Failure;
 import io.operatorlib.internal.engine.attempt.ReconcileResult;
 import io.operatorlib.internal.engine.attempt.ReconcileResult.End;
 import io.operatorlib.internal.queue.WorkQueue;
@@ -64,15 +63,18 @@ public final class Explanations {
             List<String> remembered) {}
 
     public synchronized void reconciled(ResourceKey key, Reconciled reconcile) {
-        End end = reconcile.result().end();
-        if (end instanceof End.Gone) {
-            last.remove(key);
-            lastWritten.remove(key);
-        } else if (!(end instanceof End.AwaitingWrites) && !(end instanceof End.Delayed)) {
-            var kept = Entry.of(reconcile, last.get(key));
-            last.put(key, kept);
-            if (!kept.effects().isEmpty()) {
-                lastWritten.put(key, kept);
+        switch (reconcile.result().end()) {
+            case End.Gone _ -> {
+                last.remove(key);
+                lastWritten.remove(key);
+            }
+            case End.AwaitingWrites _, End.Delayed _ -> {}
+            case End.Done _, End.Failed _, End.Stale _ -> {
+                var kept = Entry.of(reconcile, last.get(key));
+                last.put(key, kept);
+                if (!kept.effects().isEmpty()) {
+                    lastWritten.put(key, kept);
+                }
             }
         }
     }
@@ -122,35 +124,38 @@ public final class Explanations {
     }
 
     private static String describe(ExternalState<?> state) {
-        return state instanceof ExternalState.Unknown<?> unknown ? "unknown: " + unknown.reason() : "known";
+        return switch (state) {
+            case ExternalState.Known<?> _ -> "known";
+            case ExternalState.Unknown<?> unknown -> "unknown: " + unknown.reason();
+        };
     }
 
     private static String outcome(End end, Outcome outcome) {
-        if (end instanceof End.Failed failed) {
-            Failure why = failed.failure();
-            String since =
-                    outcome instanceof Outcome.Failed last ? "; " + last.times() + " times since " + last.since() : "";
-            return "failed at " + why.step() + ": " + why.reason() + ": " + why.message() + since;
-        }
-        if (end instanceof End.Done && outcome instanceof Outcome.Failed waiting) {
-            return "waiting since " + waiting.since() + " at " + waiting.step();
-        }
-        return end instanceof End.Stale stale
-                ? "out of date: " + stale.reason()
-                : end.word().replace('_', ' ');
+        return switch (end) {
+            case End.Failed(var why, var _) -> {
+                String since = outcome instanceof Outcome.Failed last
+                        ? "; " + last.times() + " times since " + last.since()
+                        : "";
+                yield "failed at " + why.step() + ": " + why.reason() + ": " + why.message() + since;
+            }
+            case End.Done _
+            when outcome instanceof Outcome.Failed waiting ->
+                "waiting since " + waiting.since() + " at " + waiting.step();
+            case End.Stale(var reason) -> "out of date: " + reason;
+            case End.Done _, End.AwaitingWrites _, End.Delayed _, End.Gone _ ->
+                end.word().replace('_', ' ');
+        };
     }
 
     private static String place(WorkQueue.Place place, boolean ownWritesSeen) {
         String writes = ownWritesSeen ? "" : "; own writes have not come back yet";
-        if (place instanceof WorkQueue.Place.Ready) {
-            return "waits for a worker" + writes;
-        }
-        if (place instanceof WorkQueue.Place.Running running) {
-            return "is being reconciled" + (running.again() ? ", and will be again" : "") + writes;
-        }
-        if (place instanceof WorkQueue.Place.Delayed delayed) {
-            return "waits for " + delayed.left().toSeconds() + " s, or for a change" + writes;
-        }
-        return "waits for a change" + writes;
+        return switch (place) {
+            case WorkQueue.Place.Ready _ -> "waits for a worker" + writes;
+            case WorkQueue.Place.Running(var again) ->
+                "is being reconciled" + (again ? ", and will be again" : "") + writes;
+            case WorkQueue.Place.Delayed(var left, var _) ->
+                "waits for " + left.toSeconds() + " s, or for a change" + writes;
+            case WorkQueue.Place.Nowhere _ -> "waits for a change" + writes;
+        };
     }
 }

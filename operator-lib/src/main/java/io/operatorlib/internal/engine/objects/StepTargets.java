@@ -101,10 +101,22 @@ public final class StepTargets implements StepName.Kinds {
 
     /** The kind of the object that a step concerns. */
     public Optional<KindRef> kindOf(Step step) {
-        if (step instanceof Step.OnBuilt built) {
-            return kind(built.object());
-        }
-        return step instanceof Step.OnObserved change ? kind(change.target()) : Optional.empty();
+        return switch (step) {
+            case Step.OnBuilt built -> kind(built.object());
+            case Step.OnObserved change -> kind(change.target());
+            case Step.Action _,
+                    Step.DryRun _,
+                    Step.Prune _,
+                    Step.Remember _,
+                    Step.ApplyExternal _,
+                    Step.PruneExternal _,
+                    Step.Expanded _,
+                    Step.Wait _,
+                    Step.Report _,
+                    Step.Compound _,
+                    Step.Together _,
+                    Step.Independent _ -> Optional.empty();
+        };
     }
 
     public Optional<KindRef> kind(KubernetesObject object) {

@@ -256,7 +256,7 @@ public final class WorkloadApplier<S, T> {
     private boolean mayHaveData(JsonObject set, String template) {
         ResourceKey key = Json.key(set);
         long first = Json.number(0, set, "spec", "ordinals", "start");
-        long count = Math.min(MOST_ORDINALS, Math.max(1, WorkloadProgress.replicas(set)));
+        long count = Math.clamp(WorkloadProgress.replicas(set), 1, MOST_ORDINALS);
         return pods.ifAllowed(
                         "get",
                         PodAccess.CLAIMS,

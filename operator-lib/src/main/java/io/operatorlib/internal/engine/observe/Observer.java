@@ -269,15 +269,18 @@ public final class Observer<S, T> {
 
     /** Reads external state, or objects that the resource names. */
     public Polled poll(DeclaredPoll<S, T> poll, Observed<S, T> seen, SeenSecrets values) throws Exception {
-        if (poll.source() instanceof DeclaredPoll.State<S, T> state) {
-            return Polled.answer(state.function().poll(seen));
-        }
-        if (poll.source() instanceof DeclaredPoll.PodState<S, T> pods) {
-            return Polled.answer(pods.function().poll(seen, client.podsForPoll()));
-        }
-        if (!(poll.source() instanceof DeclaredPoll.Reads<S, T, ?> source)) {
-            throw new IllegalArgumentException("external objects are listed by their system");
-        }
+        return switch (poll.source()) {
+            case DeclaredPoll.State<S, T>(var function) -> Polled.answer(function.poll(seen));
+            case DeclaredPoll.PodState<S, T>(var function) -> Polled.answer(function.poll(seen, client.podsForPoll()));
+            case DeclaredPoll.Reads<S, T, ?> source -> readReferenced(poll, source, seen, values);
+            case DeclaredPoll.ExternalObjects<S, T, ?> _ ->
+                throw new IllegalArgumentException("external objects are listed by their system");
+        };
+    }
+
+    private Polled readReferenced(
+            DeclaredPoll<S, T> poll, DeclaredPoll.Reads<S, T, ?> source, Observed<S, T> seen, SeenSecrets values)
+            throws InterruptedException {
         ReadObjects objects = Objects.requireNonNull(reads.get(poll.type()), "followReads was called");
         Polled polled = ReferencedObjects.read(source, seen, objects, reader.codec(), values);
         if (selected(seen.resource().key()).isEmpty()) {
@@ -439,9 +442,11 @@ public final class Observer<S, T> {
 
     private <C extends KubernetesObject, V> RelatedObjects<S, T, C, V> watching(Watch<S, T, C, V> each) {
         var resources = new ResourceCache<>(controller.kind(), caches, reader);
-        return each instanceof Watch.ByReference<S, T, C, V> reference
-                ? new NamedObjects<>(reference, reader, caches, resources)
-                : new WatchedObjects<>(each, reader, caches, resources);
+        return switch (each) {
+            case Watch.ByReference<S, T, C, V> reference -> new NamedObjects<>(reference, reader, caches, resources);
+            case Watch.ByMapper<S, T, C, V> _, Watch.ByPredicate<S, T, C, V> _ ->
+                new WatchedObjects<>(each, reader, caches, resources);
+        };
     }
 
     @SuppressWarnings("unchecked") // the controller's methods keep the class and the source of one type

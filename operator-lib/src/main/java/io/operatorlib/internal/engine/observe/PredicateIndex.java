@@ -307,7 +307,7 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         Item item = objects.remove(object.key());
         if (item != null) {
             entries.forEach(entry -> setCandidate(entry, item, false));
-            Item last = items.remove(items.size() - 1);
+            Item last = items.removeLast();
             if (last != item) {
                 items.set(item.position, last);
                 last.position = item.position;
@@ -387,7 +387,7 @@ final class PredicateIndex<S, T, C extends KubernetesObject, V> implements Inter
         Entry entry = resources.remove(key);
         if (entry != null) {
             assign(entry, List.of());
-            Entry last = entries.remove(entries.size() - 1);
+            Entry last = entries.removeLast();
             if (last != entry) {
                 entries.set(entry.position, last);
                 last.position = entry.position;

@@ -181,7 +181,7 @@ final class EarlierVolumes {
             int first = Optional.ofNullable(spec.getOrdinals())
                     .map(V1StatefulSetOrdinals::getStart)
                     .orElse(0);
-            int count = Math.min(MOST_ORDINALS, Math.max(1, Objects.requireNonNullElse(spec.getReplicas(), 1)));
+            int count = Math.clamp(Objects.requireNonNullElse(spec.getReplicas(), 1), 1, MOST_ORDINALS);
             return each(spec.getVolumeClaimTemplates())
                     .flatMap(claim -> Optional.ofNullable(claim.getMetadata()).map(V1ObjectMeta::getName).stream())
                     .flatMap(name ->

@@ -28,14 +28,29 @@ public final class PlannedSecrets {
 
     private static void add(ReconcileAttempt attempt, KindRef kind, Step step) {
         try {
-            if (step instanceof Step.Patch patch) {
-                attempt.secrets().add(kind, patch.target().key(), Codec.SHARED.encodePatch(patch.patch()));
-            } else if (step instanceof Step.OnBuilt built) {
-                KubernetesObject secret = built.object();
-                var key = new ResourceKey(
-                        attempt.key().namespace(),
-                        String.valueOf(secret.getMetadata().getName()));
-                attempt.secrets().add(kind, key, ObjectCodec.encode(Codec.SHARED, secret));
+            switch (step) {
+                case Step.Patch(var target, var patch, var _) ->
+                    attempt.secrets().add(kind, target.key(), Codec.SHARED.encodePatch(patch));
+                case Step.OnBuilt built -> {
+                    KubernetesObject secret = built.object();
+                    var key = new ResourceKey(
+                            attempt.key().namespace(),
+                            String.valueOf(secret.getMetadata().getName()));
+                    attempt.secrets().add(kind, key, ObjectCodec.encode(Codec.SHARED, secret));
+                }
+                case Step.Delete _,
+                        Step.Action _,
+                        Step.DryRun _,
+                        Step.Prune _,
+                        Step.Remember _,
+                        Step.ApplyExternal _,
+                        Step.PruneExternal _,
+                        Step.Expanded _,
+                        Step.Wait _,
+                        Step.Report _,
+                        Step.Compound _,
+                        Step.Together _,
+                        Step.Independent _ -> {}
             }
         } catch (CodecException _) {
             // the step fails in the same way when its turn comes, and reports that

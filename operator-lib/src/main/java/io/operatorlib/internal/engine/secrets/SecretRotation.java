@@ -36,19 +36,35 @@ public final class SecretRotation {
         var deleted = new HashSet<ResourceKey>();
         var rotated = new HashSet<ResourceKey>();
         for (Step step : plan) {
-            if (step instanceof Step.Delete delete && delete.target().type() == V1Secret.class) {
-                deleted.add(delete.target().key());
-            } else if (step instanceof Step.Generate generate) {
-                GeneratedSecret secret = generate.secret();
-                ResourceKey key = StepTargets.key(secret.template(), BuiltInKinds.of(V1Secret.class), resource);
-                if (deleted.contains(key)) {
-                    throw new IllegalArgumentException("the plan deletes and generates " + secret
-                            + ": to rotate it, use GeneratedSecret.rotatedPer");
+            switch (step) {
+                case Step.Delete delete
+                when delete.target().type() == V1Secret.class ->
+                    deleted.add(delete.target().key());
+                case Step.Generate(var secret) -> {
+                    ResourceKey key = StepTargets.key(secret.template(), BuiltInKinds.of(V1Secret.class), resource);
+                    if (deleted.contains(key)) {
+                        throw new IllegalArgumentException("the plan deletes and generates " + secret
+                                + ": to rotate it, use GeneratedSecret.rotatedPer");
+                    }
+                    if (secret.rotationRequest().isPresent() && !rotated.add(key)) {
+                        throw new IllegalArgumentException("two steps rotate " + secret
+                                + ": generate all its keys in one step, or use two Secrets");
+                    }
                 }
-                if (secret.rotationRequest().isPresent() && !rotated.add(key)) {
-                    throw new IllegalArgumentException(
-                            "two steps rotate " + secret + ": generate all its keys in one step, or use two Secrets");
-                }
+                case Step.OnBuilt _,
+                        Step.OnObserved _,
+                        Step.Action _,
+                        Step.DryRun _,
+                        Step.Prune _,
+                        Step.Remember _,
+                        Step.ApplyExternal _,
+                        Step.PruneExternal _,
+                        Step.Expanded _,
+                        Step.Wait _,
+                        Step.Report _,
+                        Step.Compound _,
+                        Step.Together _,
+                        Step.Independent _ -> {}
             }
         }
     }

@@ -199,13 +199,14 @@ public final class StatusWriter<S, T> {
         if (!form.isPlain() || !isNew) {
             return result;
         }
-        if (result.end() instanceof End.Done done) {
-            return result.withEnd(new End.Done(Optional.of(AFTER_NEW_OUTCOME), done.repeatAfter()));
-        }
-        // any other failure is retried soon
-        return result.end() instanceof End.Failed failed && failed.failure().terminal()
-                ? result.withEnd(new End.Failed(failed.failure(), Optional.of(AFTER_NEW_OUTCOME)))
-                : result;
+        return switch (result.end()) {
+            case End.Done(var _, var repeatAfter) ->
+                result.withEnd(new End.Done(Optional.of(AFTER_NEW_OUTCOME), repeatAfter));
+            case End.Failed(var failure, var _)
+            when failure.terminal() -> result.withEnd(new End.Failed(failure, Optional.of(AFTER_NEW_OUTCOME)));
+            // any other failure is retried soon
+            case End.Failed _, End.Stale _, End.AwaitingWrites _, End.Delayed _, End.Gone _ -> result;
+        };
     }
 
     /** Lets a status be written again of which the API server has dropped fields. */

@@ -85,38 +85,32 @@ public final class StepRunner<S, T> {
                     .orElse(false);
         }
         secrets.checkVolumes(attempt, step, plan, from);
-        if (step instanceof Step.Create create) {
-            return createOnce(attempt, create.object(), from);
-        }
-        if (step instanceof Step.Apply job) {
-            return workloads.run(attempt, job.object(), from);
-        }
-        if (step instanceof Step.ApplyWorkload apply) {
-            return workloads.apply(attempt, apply, from);
-        }
-        if (step instanceof Step.Generate generate) {
-            return secrets.generate(attempt, generate.secret(), plan, from);
-        }
-        if (step instanceof Step.Remember remember) {
-            return objects.remember(attempt, remember.key(), remember.value(), from);
-        }
-        if (step instanceof Step.Patch patch) {
-            return patcher.patch(attempt, patch.target(), patch.patch(), patch.mergesItems(), from);
-        }
-        if (step instanceof Step.Delete delete) {
-            return delete(attempt, delete, plan, from);
-        }
-        if (step instanceof Step.DryRun tried) {
-            tryCreation(attempt, tried, from);
-            return false;
-        }
-        if (step instanceof Step.Action call) {
-            return perform(attempt, call.action(), from);
-        }
-        if (step instanceof Step.ApplyExternal || step instanceof Step.PruneExternal) {
-            throw new IllegalStateException("the controller has no external system: add .manages(...)");
-        }
-        throw new IllegalArgumentException("no single step: " + step.name(objects.targets()));
+        return switch (step) {
+            case Step.Create(var object) -> createOnce(attempt, object, from);
+            case Step.Apply(var job) -> workloads.run(attempt, job, from);
+            case Step.ApplyWorkload apply -> workloads.apply(attempt, apply, from);
+            case Step.Generate(var secret) -> secrets.generate(attempt, secret, plan, from);
+            case Step.Remember remember -> objects.remember(attempt, remember.key(), remember.value(), from);
+            case Step.Patch(var target, var patch, var mergesItems) ->
+                patcher.patch(attempt, target, patch, mergesItems, from);
+            case Step.Delete delete -> delete(attempt, delete, plan, from);
+            case Step.DryRun tried -> {
+                tryCreation(attempt, tried, from);
+                yield false;
+            }
+            case Step.Action call -> perform(attempt, call.action(), from);
+            case Step.ApplyExternal _, Step.PruneExternal _ ->
+                throw new IllegalStateException("the controller has no external system: add .manages(...)");
+            case Step.Keep _,
+                    Step.Prune _,
+                    Step.Expanded _,
+                    Step.Wait _,
+                    Step.Report _,
+                    Step.Compound _,
+                    Step.Together _,
+                    Step.Independent _ ->
+                throw new IllegalArgumentException("no single step: " + step.name(objects.targets()));
+        };
     }
 
     /**

@@ -81,15 +81,27 @@ final class PlanExpansion<S, T> {
 
     private void collectWanted(List<Step> steps) {
         for (Step step : steps) {
-            if (step instanceof Step.Independent part) {
-                collectWanted(part.parts());
-
-            } else if (step instanceof Step.ApplyExternal object) {
-                Step.ApplyExternal other = wantedOf(object.kind()).put(object.objectName(), object);
-                if (other != null && !other.equals(object)) {
-                    throw new IllegalArgumentException(
-                            "the plan applies " + object + " twice, with different values: remove one");
+            switch (step) {
+                case Step.Independent(var parts) -> collectWanted(parts);
+                case Step.ApplyExternal object -> {
+                    Step.ApplyExternal other = wantedOf(object.kind()).put(object.objectName(), object);
+                    if (other != null && !other.equals(object)) {
+                        throw new IllegalArgumentException(
+                                "the plan applies " + object + " twice, with different values: remove one");
+                    }
                 }
+                case Step.OnBuilt _,
+                        Step.OnObserved _,
+                        Step.Action _,
+                        Step.DryRun _,
+                        Step.Prune _,
+                        Step.Remember _,
+                        Step.PruneExternal _,
+                        Step.Expanded _,
+                        Step.Wait _,
+                        Step.Report _,
+                        Step.Compound _,
+                        Step.Together _ -> {}
             }
         }
     }
@@ -105,25 +117,32 @@ final class PlanExpansion<S, T> {
         boolean continues = false;
         for (int i = 0; i < sequence.size(); i++) {
             Step step = sequence.get(i);
-            if (step instanceof Step.Report && continues) {
-                reports.add(step);
-            } else if (step instanceof Step.ApplyExternal object) {
-                Optional<String> own = apply(object, steps, applied.add(object));
-                awaited = awaited.or(() -> own);
-                continues = beginsWithKind(sequence.subList(i + 1, sequence.size()), object.kind());
-                if (!continues) {
-                    awaited.ifPresent(what -> waitUntil(what, steps));
-                    awaited = Optional.empty();
-                    steps.addAll(reports);
-                    reports.clear();
+            switch (step) {
+                case Step.Report _ -> (continues ? reports : steps).add(step);
+                case Step.ApplyExternal object -> {
+                    Optional<String> own = apply(object, steps, applied.add(object));
+                    awaited = awaited.or(() -> own);
+                    continues = beginsWithKind(sequence.subList(i + 1, sequence.size()), object.kind());
+                    if (!continues) {
+                        awaited.ifPresent(what -> waitUntil(what, steps));
+                        awaited = Optional.empty();
+                        steps.addAll(reports);
+                        reports.clear();
+                    }
                 }
-            } else if (step instanceof Step.PruneExternal prune) {
-                findListed(prune.kind(), steps).ifPresent(found -> prune(prune.kind(), found, steps));
-            } else {
-                steps.add(
-                        step instanceof Step.Independent part
-                                ? new Step.Independent(expand(part.parts(), applied))
-                                : step);
+                case Step.PruneExternal(var kind) ->
+                    findListed(kind, steps).ifPresent(found -> prune(kind, found, steps));
+                case Step.Independent(var parts) -> steps.add(new Step.Independent(expand(parts, applied)));
+                case Step.OnBuilt _,
+                        Step.OnObserved _,
+                        Step.Action _,
+                        Step.DryRun _,
+                        Step.Prune _,
+                        Step.Remember _,
+                        Step.Expanded _,
+                        Step.Wait _,
+                        Step.Compound _,
+                        Step.Together _ -> steps.add(step);
             }
         }
         return steps;

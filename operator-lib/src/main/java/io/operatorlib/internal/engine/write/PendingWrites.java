@@ -217,17 +217,17 @@ public final class PendingWrites {
     }
 
     private boolean seen(ObjectRef target, Expected expected) {
-        if (expected instanceof Expected.Written written) {
-            return written.where().stream()
-                    .allMatch(cache -> cache.reflects(target.key(), written.version(), written.repliedAt()));
-        }
-        if (expected instanceof Expected.Absent absent) {
-            return caches.holding(target.kind()).stream()
-                    .flatMap(cache -> cache.get(target.key()).stream())
-                    .noneMatch(object -> object.uid().equals(absent.uid()));
-        }
-        return expected instanceof Expected.Deleted deleted
-                && caches.holding(target.kind()).stream().allMatch(cache -> gone(cache, target, deleted));
+        return switch (expected) {
+            case Expected.Written(var version, var repliedAt, var where) ->
+                where.stream().allMatch(cache -> cache.reflects(target.key(), version, repliedAt));
+            case Expected.Absent(var uid, var _) ->
+                caches.holding(target.kind()).stream()
+                        .flatMap(cache -> cache.get(target.key()).stream())
+                        .noneMatch(object -> object.uid().equals(uid));
+            case Expected.Deleted deleted ->
+                caches.holding(target.kind()).stream().allMatch(cache -> gone(cache, target, deleted));
+            case Expected.Unknown _ -> false;
+        };
     }
 
     private static boolean gone(Caches.KindCache cache, ObjectRef target, Expected.Deleted deleted) {

@@ -164,9 +164,8 @@ final class ControllerLoop<S, T> {
         }
     }
 
-    @SuppressWarnings("try") // the scope is only closed
     private void reconcileOnce(ResourceKey key, Consumer<String> held) throws InterruptedException {
-        try (var _ = LogScope.open(state.observer.secretsSeenBy(key)::conceal)) {
+        LogScope.run(state.observer.secretsSeenBy(key)::conceal, () -> {
             Optional<Failure> loss = reconciler.findLossByWrite(key);
             ReconcileResult result = loss.isPresent()
                     ? ReconcileResult.of(new End.Failed(loss.get()))
@@ -182,7 +181,7 @@ final class ControllerLoop<S, T> {
             } else {
                 log.reconciled(key, result, Duration.ZERO);
             }
-        }
+        });
     }
 
     Kind<S, T> kind() {
@@ -320,11 +319,8 @@ final class ControllerLoop<S, T> {
                 state.observer.secretsSeenBy(key));
     }
 
-    @SuppressWarnings("try") // the scope is only closed
     private void reconcile(ReconcileAttempt attempt) throws InterruptedException {
-        try (var _ = LogScope.open(attempt.secrets()::conceal)) {
-            runAndFinish(attempt);
-        }
+        LogScope.run(attempt.secrets()::conceal, () -> runAndFinish(attempt));
     }
 
     private void runAndFinish(ReconcileAttempt attempt) throws InterruptedException {

@@ -1,39 +1,31 @@
 package io.operatorlib.internal.log;
 
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Conceals texts in all that the library logs from the current thread, until it is closed. It is bound to the thread so that it also
+ * Conceals texts in all that the library logs from the current thread while a body runs. It is bound to the thread so that it also
  * covers the log statements that know nothing of the resource for which they run.
  */
-public final class LogScope implements AutoCloseable {
-    private static final ThreadLocal<@Nullable UnaryOperator<String>> CONCEALER = new ThreadLocal<>();
+public final class LogScope {
+    private static final ScopedValue<UnaryOperator<String>> CONCEALER = ScopedValue.newInstance();
 
-    private final @Nullable UnaryOperator<String> outer;
-
-    private LogScope(@Nullable UnaryOperator<String> outer) {
-        this.outer = outer;
+    /** The code that runs in a scope. */
+    @FunctionalInterface
+    public interface Body<X extends Exception> {
+        void run() throws X;
     }
 
-    /** Begins a scope, in place of the present one until it is closed. A simulation calls a webhook in the thread of a reconcile. */
-    public static LogScope open(UnaryOperator<String> concealer) {
-        var scope = new LogScope(CONCEALER.get());
-        CONCEALER.set(concealer);
-        return scope;
+    private LogScope() {}
+
+    /** Runs the body in a scope that takes the place of the present one. A simulation calls a webhook in the thread of a reconcile. */
+    public static <X extends Exception> void run(UnaryOperator<String> concealer, Body<X> body) throws X {
+        var _ = ScopedValue.where(CONCEALER, concealer).<Boolean, X>call(() -> {
+            body.run();
+            return true;
+        });
     }
 
     static String conceal(String text) {
-        UnaryOperator<String> concealer = CONCEALER.get();
-        return concealer == null ? text : concealer.apply(text);
-    }
-
-    @Override
-    public void close() {
-        if (outer == null) {
-            CONCEALER.remove();
-        } else {
-            CONCEALER.set(outer);
-        }
+        return CONCEALER.isBound() ? CONCEALER.get().apply(text) : text;
     }
 }

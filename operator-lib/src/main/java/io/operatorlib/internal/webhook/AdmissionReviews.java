@@ -192,7 +192,6 @@ public final class AdmissionReviews {
                                 + " If this resource holds up that upgrade, apply the manifest of the previous release again, and then correct the resource");
     }
 
-    @SuppressWarnings("try") // the scope is only closed
     private <S> JsonObject call(AdmissionPhase phase, AdmissionWebhook<S> webhook, JsonObject request) {
         try {
             // an edit of the object cannot correct its status
@@ -225,9 +224,11 @@ public final class AdmissionReviews {
             return deny(503, "ServiceUnavailable", String.valueOf(e.getMessage()));
         } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
             SecretValues values = SecretValues.ofAll(secrets);
-            try (var _ = LogScope.open(values::conceal)) {
-                LOG.error("an admission function failed webhook={} object={}", phase.nameOf(webhook), typed.key(), e);
-            }
+            var key = typed.key();
+            LogScope.run(
+                    values::conceal,
+                    () -> LOG.error(
+                            "an admission function failed webhook={} object={}", phase.nameOf(webhook), key, e));
             return deny(
                     500,
                     "InternalError",

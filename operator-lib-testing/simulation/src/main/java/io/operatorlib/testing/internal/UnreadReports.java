@@ -12,27 +12,23 @@ import org.junit.jupiter.api.function.Executable;
  * {@code CrashPoints.of} have no other connection with their test.
  */
 public final class UnreadReports {
-    private static final ThreadLocal<List<FaultReport>> OF_TEST = new ThreadLocal<>();
+    private static final ScopedValue<List<FaultReport>> OF_TEST = ScopedValue.newInstance();
 
     private UnreadReports() {}
 
     public static void add(FaultReport report) {
-        List<FaultReport> reports = OF_TEST.get();
-        if (reports != null && SimInternals.hasUnreadFailures(report)) {
-            reports.add(report);
+        if (OF_TEST.isBound() && SimInternals.hasUnreadFailures(report)) {
+            OF_TEST.get().add(report);
         }
     }
 
     /** Runs a test, and then throws the first failures that it has not read. */
     public static void check(Executable test) throws Throwable {
-        List<FaultReport> outer = OF_TEST.get();
-        var reports = new ArrayList<FaultReport>();
-        OF_TEST.set(reports);
-        try {
-            test.execute();
-        } finally {
-            OF_TEST.set(outer);
-        }
+        List<FaultReport> reports = ScopedValue.where(OF_TEST, new ArrayList<>())
+                .call(() -> {
+                    test.execute();
+                    return OF_TEST.get();
+                });
         try {
             reports.stream().filter(SimInternals::hasUnreadFailures).forEach(FaultReport::orThrow);
         } catch (SimulationFailure e) {

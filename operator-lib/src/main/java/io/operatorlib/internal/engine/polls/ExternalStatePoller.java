@@ -504,7 +504,6 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
                                 && shown(resource, type).isPending());
     }
 
-    @SuppressWarnings("try") // the scope is only closed
     private void pollIfItFits(Poll poll, StoredObject resource) {
         long bytes = observer.estimateMemory(resource, TREES_OF_POLL);
         if (!largePolls.tryBegin(Map.entry(this, poll.slot), bytes, scheduler.nanoTime())) {
@@ -513,8 +512,8 @@ public final class ExternalStatePoller<S, T> implements ActionListener {
         }
         poll.memory = bytes;
         SeenSecrets secrets = observer.secretsSeenBy(resource.key());
-        try (var _ = LogScope.open(secrets::conceal)) {
-            poll(poll, resource, secrets);
+        try {
+            LogScope.run(secrets::conceal, () -> poll(poll, resource, secrets));
         } finally {
             observer.forgetSecretsIfGone(resource.key());
             largePolls.end(bytes);

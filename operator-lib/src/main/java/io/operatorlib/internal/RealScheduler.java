@@ -59,24 +59,31 @@ public final class RealScheduler implements Scheduler {
 
     @Override
     public Task fork(String name, Runnable body) {
-        Thread thread = createThread(name, body);
-        thread.start();
-        return new Forked(thread);
+        return start(threads, name, body);
     }
 
-    /** Tells whether the threads are the library's own, and not those of a program's factory. */
-    boolean hasOwnThreads() {
-        return threads.equals(DAEMONS);
+    /**
+     * Like {@link Scheduler#fork}, for a short task that sends a request to the API server. It gets a virtual thread, which is cheap to
+     * start. So the body must not call an author's function: one that spins would starve all other virtual threads of a pod with one core.
+     *
+     * <p>A simulation, or a program's scheduler or thread factory, supplies the thread itself: it may give each thread a context, or
+     * wait for its end.
+     */
+    public static Task forkRequest(Scheduler scheduler, String name, Runnable body) {
+        return scheduler instanceof RealScheduler real && real.threads.equals(DAEMONS)
+                ? start(Thread.ofVirtual().factory(), name, body)
+                : scheduler.fork(name, body);
     }
 
-    Thread createThread(String name, Runnable body) {
+    private static Task start(ThreadFactory threads, String name, Runnable body) {
         Thread thread = threads.newThread(body);
         if (thread == null) {
             throw new IllegalStateException("the thread factory of the program made no thread for " + name);
         }
         thread.setName(name);
         thread.setUncaughtExceptionHandler((_, error) -> LOG.error("a thread died name={}", name, error));
-        return thread;
+        thread.start();
+        return new Forked(thread);
     }
 
     @Override

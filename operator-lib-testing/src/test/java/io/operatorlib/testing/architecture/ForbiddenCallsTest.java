@@ -52,7 +52,6 @@ class ForbiddenCallsTest {
                             .anyMatch(type.getPackageName()::equals)
                     || List.of(
                                     "io.operatorlib.internal.RealScheduler",
-                                    "io.operatorlib.internal.ReusedThreads",
                                     "io.operatorlib.internal.Termination",
                                     "io.operatorlib.internal.kube.ClientJavaKubeApi",
                                     "io.operatorlib.internal.kube.HttpExec",

@@ -320,7 +320,6 @@ public final class Engine implements RunningOperator {
                     tasks.add(task);
                 });
         context.foreignClaims.flatMap(ForeignClaims::stop).ifPresent(tasks::add);
-        context.applyThreads.close();
 
         boolean ended = join(tasks, atMost);
         context.precedence.ifPresent(Precedence::stop);

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Kind;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.cache.Informer;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredCleanup;
@@ -56,9 +55,8 @@ final class EngineContext {
     final ThreadDeaths threads;
 
     /** For the applies that a plan sends together. */
-    final ReusedThreads applyThreads;
-
     final ExtraMemory extraMemory = new ExtraMemory();
+
     final LargeCalls largeReconciles = new LargeCalls(Runtime.getRuntime().maxMemory());
     final LargeCalls largePolls = new LargeCalls(Runtime.getRuntime().maxMemory());
 
@@ -104,7 +102,6 @@ final class EngineContext {
             OperatorEnvironment environment) {
         this.scheduler = environment.scheduler();
         this.threads = new ThreadDeaths(scheduler);
-        this.applyThreads = new ReusedThreads(scheduler, "apply");
         this.meters = environment.meterRegistry();
         this.tracing = environment.tracing();
         this.clusterName = environment.clusterName().orElse("");

@@ -160,7 +160,6 @@ final class KeyReconciler<S, T> {
                 foreground,
                 listener,
                 context.scheduler,
-                context.applyThreads,
                 context.extraMemory);
     }
 

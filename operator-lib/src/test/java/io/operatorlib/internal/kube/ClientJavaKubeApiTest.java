@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The HTTP client, against a plain server with scripted replies. */
 @Timeout(30)
@@ -187,11 +189,13 @@ class ClientJavaKubeApiTest {
         assertThatThrownBy(() -> api.send(get("/x")).text()).isInstanceOf(KubeApi.NoReplyException.class);
     }
 
-    @Test
-    void aThreadThatIsInterruptedWhileItWaitsContinuesAtOnceWithItsFlagSet() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aThreadThatIsInterruptedWhileItWaitsContinuesAtOnceWithItsFlagSet(boolean virtual) throws Exception {
         answer = this::hang;
         var interrupted = new LinkedBlockingQueue<Boolean>();
-        var waiting = new Thread(() -> {
+        Thread.Builder builder = virtual ? Thread.ofVirtual() : Thread.ofPlatform();
+        var waiting = builder.unstarted(() -> {
             try {
                 api.send(get("/x")).close();
             } catch (KubeApi.NoReplyException _) {

@@ -1,6 +1,6 @@
 package io.operatorlib.internal.engine.plan;
 
-import io.operatorlib.internal.ReusedThreads;
+import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.objects.StepTargets;
 import io.operatorlib.internal.engine.places.ExtraMemory;
@@ -32,14 +32,14 @@ final class ConcurrentApplies {
 
     private final ReconcileAttempt attempt;
     private final StepTargets targets;
-    private final ReusedThreads threads;
+    private final Scheduler scheduler;
     private final ExtraMemory extraMemory;
     private final Queue<Apply> sent = new ArrayDeque<>();
 
-    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, ReusedThreads threads, ExtraMemory extraMemory) {
+    ConcurrentApplies(ReconcileAttempt attempt, StepTargets targets, Scheduler scheduler, ExtraMemory extraMemory) {
         this.attempt = attempt;
         this.targets = targets;
-        this.threads = threads;
+        this.scheduler = scheduler;
         this.extraMemory = extraMemory;
     }
 
@@ -90,7 +90,7 @@ final class ConcurrentApplies {
         }
         var tasks = new ArrayList<Scheduler.Task>();
         try {
-            work.forEach(each -> tasks.add(threads.fork(() -> runCounted(each))));
+            work.forEach(each -> tasks.add(RealScheduler.forkRequest(scheduler, "apply", () -> runCounted(each))));
         } finally {
             extraMemory.release((work.size() - tasks.size()) * ExtraMemory.OF_THREAD);
             joinAll(tasks);

@@ -4,7 +4,6 @@ import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.Reconciler;
 import io.operatorlib.ResourceKey;
-import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.declarations.DeclaredCleanup;
 import io.operatorlib.internal.engine.attempt.Failure;
@@ -85,7 +84,6 @@ public final class PlanExecutor<S, T> {
             ForegroundDeletions foreground,
             ActionListener listener,
             Scheduler scheduler,
-            ReusedThreads applyThreads,
             ExtraMemory extraMemory) {
         ObjectWriter objects = runner.objects();
         this.reconciler = controller.reconciler();
@@ -102,7 +100,6 @@ public final class PlanExecutor<S, T> {
                 new Finalizers<>(controller, objects.writer()),
                 listener,
                 scheduler,
-                applyThreads,
                 extraMemory);
     }
 

@@ -3,7 +3,6 @@ package io.operatorlib.internal.engine.plan;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
 import io.operatorlib.ValueInternals;
-import io.operatorlib.internal.ReusedThreads;
 import io.operatorlib.internal.declarations.Declarations;
 import io.operatorlib.internal.engine.attempt.ActionError;
 import io.operatorlib.internal.engine.attempt.MissingInput;
@@ -65,7 +64,6 @@ final class PlanRun<S, T> {
             Finalizers<S, T> finalizers,
             ActionListener listener,
             Scheduler scheduler,
-            ReusedThreads applyThreads,
             ExtraMemory extraMemory) {}
 
     /** @param unrecorded see {@link #findUnrecordedActions} */
@@ -83,7 +81,7 @@ final class PlanRun<S, T> {
         this.missingInput = missingInput;
         this.tree = new PlanTree(ValueInternals.stepsOf(plan));
         this.group = new ConcurrentApplies(
-                attempt, services.runner().objects().targets(), services.applyThreads(), services.extraMemory());
+                attempt, services.runner().objects().targets(), services.scheduler(), services.extraMemory());
         this.actions = PlannedAction.in(tree, from.meta().deleting());
 
         this.pruned = services.pruner().prunedBy(tree.findAll(Step.Prune.class));

@@ -326,7 +326,8 @@ public final class WebhookServer implements WebhookListener {
     public void close() {
         closing = true;
         try {
-            // HttpsServer.stop can wait too, but on JDK 17 an idle server then waits for all of that time
+            // HttpsServer.stop can wait too, but it takes a connection that has had only its handshake for a request.
+            // An API server keeps such connections, so an idle server would wait for all of that time.
             if (awaitsQuiet) {
                 requests.awaitNone(QUIET, LONGEST_WAIT_FOR_QUIET);
             }

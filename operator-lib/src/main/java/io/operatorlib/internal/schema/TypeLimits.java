@@ -45,7 +45,7 @@ public final class TypeLimits {
             "^(?i)((https?|ftp)://([^/?#@]*@)?(\\[[0-9a-f.]*:[0-9a-f:.]+\\]|[^/?#:@\\[\\]]*)"
                     + "(:[0-9]{0,9})?([/?#].*)?|(file|jrt):(///.*|/|/?[^/].*|//[^/:\\[]+(/.*)?)|mailto:[^#\\s].*|jar:(file|https?):/.*!/.*)$";
 
-    // RFC 3986 forbids these characters in the user and the host; JDK 17 parses them, and JDK 25 does not
+    // RFC 3986 forbids these characters in the user and the host, and the JDK does not parse them
     private static final String URL_AUTHORITY =
             "^[^/?#]*([?#].*|/([^/].*)?|//(LEGAL*@)?(\\[LEGAL+\\])?LEGAL*([/?#].*)?)?$"
                     .replace("LEGAL", "[^\\x00-\\x20\\x7F\"<>\\\\^`{|}/?#@\\[\\]]");

@@ -11,11 +11,10 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.EarlierLibrary;
 import io.operatorlib.leader.LeaderElection;
 import java.util.Map;
 
-/** Keeps a ConfigMap for each Page. It also runs on the library of an earlier release, so of the tests it uses only {@link EarlierLibrary}. */
+/** Keeps a ConfigMap for each Page. */
 final class PageOperator {
     static final String NAME = "pages";
     static final String GROUP = "network.operatorlib.io";
@@ -33,8 +32,7 @@ final class PageOperator {
 
     /** Without a CRD, webhooks and an election. */
     static Operator plain() {
-
-        return EarlierLibrary.createOperator(NAME)
+        return Operator.named(NAME)
                 .controller(Controller.of(PAGE)
                         .owns(V1ConfigMap.class)
                         .reconcile(seen -> Plan.of(new Status(seen.spec().text().length()))

@@ -11,7 +11,6 @@ import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,12 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Await;
-import testsupport.Checkout;
-import testsupport.Releases;
 
 /**
  * No request fails while two replicas with a conversion and closed admission meet bursts, idle connections, rolling upgrades and a drain.
- * {@code tools/real-cluster --webhooks} runs it, and {@code -Doperatorlib.soak.release=0.5.0} selects the library of that release.
+ * {@code tools/real-cluster --webhooks} runs it.
  */
 class WebhookSoakNightly {
     /** By default the JDK closes an idle connection after 30 to 40 seconds, and the API server after 90. */
@@ -69,18 +66,10 @@ class WebhookSoakNightly {
         }
     }
 
-    private static List<String> findClassPath() throws IOException {
-        String release = System.getProperty("operatorlib.soak.release", "");
-        if (release.isEmpty()) {
-            return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                    .filter(entry -> !entry.isEmpty() && Files.exists(Path.of(entry)))
-                    .toList();
-        }
-        try (Stream<Path> jars = Files.list(Releases.named(release).checkout().resolve("etcd-operator/target/lib"))) {
-            return Stream.concat(Stream.of(Checkout.file("operator-lib/engine-tests/target/test-classes")), jars)
-                    .map(Path::toString)
-                    .toList();
-        }
+    private static List<String> findClassPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty() && Files.exists(Path.of(entry)))
+                .toList();
     }
 
     private static boolean isAdmitted(KubeApi api) {

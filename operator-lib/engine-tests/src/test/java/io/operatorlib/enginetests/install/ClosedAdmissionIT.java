@@ -63,7 +63,7 @@ class ClosedAdmissionIT {
     @ParameterizedTest
     @EnumSource
     void aRunningOperatorMovesFromAnEarlierLibraryAndBackWithoutTouchingAnything(Tool tool) throws Exception {
-        Build former = Build.onLibraryOf("0.5.0");
+        Build former = Build.onLastRelease();
         Build today = Build.ofToday("v1");
         Path topic = folder.resolve("a.topic");
         try (var rooms = new InstalledRooms(folder, tool)) {

@@ -56,8 +56,8 @@ final class InstalledRooms implements AutoCloseable {
             return new Build(System.getProperty("java.class.path"), hub);
         }
 
-        static Build onLibraryOf(String release) {
-            Path jars = Releases.named(release).checkout().resolve("etcd-operator/target/lib/*");
+        static Build onLastRelease() {
+            Path jars = Releases.last().checkout().resolve("etcd-operator/target/lib/*");
             return new Build(
                     Checkout.file("operator-lib/engine-tests/target/test-classes") + File.pathSeparator + jars, "v1");
         }

@@ -12,6 +12,7 @@ import io.operatorlib.Controller;
 import io.operatorlib.Kind;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Resources;
 import io.operatorlib.admission.AdmissionWebhook;
@@ -20,7 +21,6 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
-import io.operatorlib.enginetests.EarlierLibrary;
 import io.operatorlib.external.ExternalCall;
 import io.operatorlib.external.ExternalClient;
 import io.operatorlib.external.ExternalKind;
@@ -32,11 +32,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Function;
 
 /**
- * Keeps a Deployment and a topic for each Room, and has admission webhooks and two versions. It also runs on the library of an earlier release,
- * so of the tests it uses only {@link EarlierLibrary}. The system property {@code hub} selects v1 or v2.
+ * Keeps a Deployment and a topic for each Room, and has admission webhooks and two versions. It also runs on the library of the last release,
+ * so it uses no other class of the tests. The system property {@code hub} selects v1 or v2.
  */
 final class RoomOperator {
     static final String NAME = "rooms";
@@ -110,32 +109,17 @@ final class RoomOperator {
         return spec;
     }
 
-    /** Up to release 0.6.0, the factory for such keys had the name {@code of}. */
-    @SuppressWarnings("unchecked") // the factory keeps the types of its kind
-    private static <S, T> ExternalSystem<S, T> createBroker(Kind<S, T> kind) throws ReflectiveOperationException {
-        String factory = EarlierLibrary.hasMethod(ExternalSystem.class, "withUniqueKeys") ? "withUniqueKeys" : "of";
-        Function<Meta, String> owner = Meta::name;
-        return (ExternalSystem<S, T>) ExternalSystem.class
-                .getMethod(factory, Kind.class, String.class, Function.class)
-                .invoke(null, kind, "example.com/broker", owner);
-    }
-
-    public static void main(String[] arguments) throws ReflectiveOperationException {
-
+    public static void main(String[] arguments) {
         boolean promoted = System.getProperty("hub").equals("v2");
         var hub = promoted ? V2 : V1;
         var spoke = promoted ? V1 : V2;
         var conversion =
                 Conversion.hub(hub).spoke(spoke, promoted ? RoomOperator::refuseTypo : spec -> spec, spec -> spec);
-        var broker = createBroker(hub)
-                .kind(
-                        EarlierLibrary.hasMethod(ExternalKind.class, "identifiedBy")
-                                ? TOPIC.identifiedBy(Topic::id)
-                                : TOPIC,
-                        new Broker())
+        var broker = ExternalSystem.withUniqueKeys(hub, "example.com/broker", Meta::name)
+                .kind(TOPIC.identifiedBy(Topic::id), new Broker())
                 .keptIf(_ -> false)
                 .interval(Duration.ofSeconds(1));
-        EarlierLibrary.createOperator(NAME)
+        Operator.named(NAME)
                 .crd(Crd.hub(hub).spoke(CrdVersion.of(spoke)).revision(promoted ? 2 : 1))
                 .controller(Controller.of(hub)
                         .owns(V1Deployment.class)

@@ -7,7 +7,6 @@ import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.OperatorProcess;
 import io.operatorlib.internal.RealScheduler;
-import io.operatorlib.internal.RemovedSettings;
 import io.operatorlib.internal.declarations.DeclarationChecks;
 import io.operatorlib.internal.engine.caches.SelectedNamespaces;
 import io.operatorlib.internal.engine.crds.DeletedCrds;
@@ -57,12 +56,9 @@ public final class Operator {
     /**
      * Begins an operator, to which you add CRDs and controllers. Keep the name in later releases: Kubernetes records
      * under this name which fields the operator has written.
-     *
-     * @throws IllegalStateException if the environment has a variable that this release no longer follows. The message says what to do
      */
     public static Operator named(String name) {
         Names.requirePrintable("an operator", name);
-        RemovedSettings.refuseVariable(); // before anything is written or printed
         return new Operator(ImmutableOperatorParts.of(name));
     }
 

@@ -12,7 +12,6 @@ import io.operatorlib.Shard;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
-import io.operatorlib.internal.RemovedSettings;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Tracing;
@@ -23,7 +22,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -40,16 +38,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(Controller.class)
 @EnableConfigurationProperties(OperatorProperties.class)
 public class OperatorAutoConfiguration {
-    /** Spring would ignore it silently, because {@link OperatorProperties} has no such property. */
-    private static final String REMOVED_PROPERTY = "operatorlib.defaults";
-
-    OperatorAutoConfiguration(Environment environment) {
-        String value =
-                Binder.get(environment).bind(REMOVED_PROPERTY, String.class).orElse("");
-        if (!value.isBlank()) {
-            throw new IllegalStateException(RemovedSettings.describe("the property", REMOVED_PROPERTY, value));
-        }
-    }
+    OperatorAutoConfiguration() {}
 
     /** The API client: that of the application's {@link ApiClient}, if it has one. */
     @Bean

@@ -67,14 +67,6 @@ class OperatorApplicationTest {
     }
 
     @Test
-    void aCommandRefusesThePropertyThatSelectedRules() {
-        assertThatThrownBy(() -> OperatorApplication.run(
-                        Application.class, "crds", "--operatorlib.name=pages", "--operatorlib.defaults=V0_4"))
-                .rootCause()
-                .hasMessageContainingAll("operatorlib.defaults", "CHANGELOG.md");
-    }
-
-    @Test
     void aCommandNeedsAnOperator() {
         assertThatThrownBy(() -> OperatorApplication.run(Application.class, "crds", "--operatorlib.enabled=false"))
                 .hasMessageContaining("has no operator");

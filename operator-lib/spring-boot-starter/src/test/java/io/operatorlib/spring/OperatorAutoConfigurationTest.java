@@ -25,8 +25,6 @@ import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -83,37 +81,6 @@ class OperatorAutoConfigurationTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withConfiguration(
                     AutoConfigurations.of(OperatorAutoConfiguration.class, OperatorHealthAutoConfiguration.class));
-
-    @ParameterizedTest
-    @ValueSource(strings = {"operatorlib.defaults=V0_6", "operator-lib.defaults=v0_4", "operatorLib.Defaults=V0_2"})
-    void thePropertyThatSelectedRulesFailsTheStartInEachSpelling(String property) {
-        assertRefusesTheProperty(runner.withPropertyValues(property));
-    }
-
-    @Test
-    void thePropertyThatSelectedRulesIsAlsoFoundInTheEnvironment() {
-        var variables = new SystemEnvironmentPropertySource(
-                "pod-systemEnvironment", Map.<String, Object>of("OPERATORLIB_DEFAULTS", "V0_6"));
-
-        assertRefusesTheProperty(runner.withInitializer(
-                context -> context.getEnvironment().getPropertySources().addFirst(variables)));
-    }
-
-    @Test
-    void thePropertyThatSelectedRulesAlsoFailsAnApplicationWithItsOwnOperator() {
-        assertRefusesTheProperty(runner.withBean(Operator.class, () -> Operator.named("pages"))
-                .withPropertyValues("operatorlib.defaults=V0_6"));
-    }
-
-    private static void assertRefusesTheProperty(ApplicationContextRunner application) {
-        application
-                .withUserConfiguration(Application.class)
-                .withPropertyValues("spring.application.name=pages")
-                .run(context -> assertThat(context)
-                        .getFailure()
-                        .rootCause()
-                        .hasMessageContainingAll("operatorlib.defaults", "CHANGELOG.md", "remove the property"));
-    }
 
     @Test
     void theControllersOfTheApplicationWorkUntilItStops() {

@@ -25,12 +25,11 @@ public final class Loggers {
         return maybeSilent && lacksBackend() ? new JdkLogger(type.getName()) : logger;
     }
 
-    /** A program with slf4j-nop has chosen silence. SLF4J 1 lacks the superclass of {@link JdkLogger}. */
+    /** A program with slf4j-nop has chosen silence. */
     private static boolean lacksBackend() {
         ClassLoader loader = LoggerFactory.class.getClassLoader();
         return loader != null
                 && System.getProperty("slf4j.provider") == null
-                && loader.getResource("META-INF/services/org.slf4j.spi.SLF4JServiceProvider") == null
-                && loader.getResource("org/slf4j/helpers/LegacyAbstractLogger.class") != null;
+                && loader.getResource("META-INF/services/org.slf4j.spi.SLF4JServiceProvider") == null;
     }
 }

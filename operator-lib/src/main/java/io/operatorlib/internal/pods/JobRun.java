@@ -157,9 +157,7 @@ public final class JobRun {
 
     private <T> Plan<T> create(Plan<T> plan) {
         V1Job job = build(Map.of());
-        if (seen.remembered(success).isEmpty()) {
-            return plan.forget(success).apply(job); // unit tests of reconcilers expect these two steps
-        }
+
         // a Job that the API server refuses has not undone the work of the last one
         return revision.ofSpec() ? plan.apply(job).forget(success) : plan.apply(job);
     }

@@ -22,7 +22,6 @@ public final class LoopLog {
 
     /** Logs a reconcile that did not fail: at level info if it changed something, else at level debug. */
     public void reconciled(ResourceKey key, ReconcileResult result, Duration took) {
-        // no fluent calls: an application may have SLF4J 1.7
         BiConsumer<String, Object[]> log = result.effects().isEmpty() ? LOG::debug : LOG::info;
         log.accept("reconciled controller={} object={} outcome={} plan={} effects={} ms={}", new Object[] {
             controller, key, result.end().word(), result.planned(), result.effects(), took.toMillis()

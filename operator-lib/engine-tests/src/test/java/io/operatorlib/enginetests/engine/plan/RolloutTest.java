@@ -101,15 +101,17 @@ class RolloutTest {
     void whatIsStoredOfAJobIsTheSameInEveryRelease() {
         var job = workload(V1Job.class, "template:{spec:{containers:[{name:c,resources:{limits:{cpu:'500m'}}}]}}");
         var rollout = Rollout.of(empty, job);
+        var succeeded = observed(V1Job.class, rollout.desired(), "conditions:[{type:Complete,status:'True'}]");
+        assertThat(stepsOf(Rollout.of(succeeded, job)))
+                .contains(new Step.Remember("job.a-0cbde75c", "45d56ca93150a3aa"));
         assertThat(List.of(
-                        ((Step.Remember) stepsOf(rollout).get(0)).key(),
                         rollout.desired().getMetadata().getAnnotations().get("operatorlib.io/revision"),
                         rollout.oncePer("x")
                                 .desired()
                                 .getMetadata()
                                 .getAnnotations()
                                 .get("operatorlib.io/revision")))
-                .containsExactly("job.a-0cbde75c", "45d56ca93150a3aa", "018521c1d42e1715");
+                .containsExactly("45d56ca93150a3aa", "018521c1d42e1715");
         assertThat(Rollout.of(
                                 app().remembered("job.a-0cbde75c", "45d56ca93150a3aa")
                                         .build(),

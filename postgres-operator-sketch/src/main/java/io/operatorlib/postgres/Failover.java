@@ -152,7 +152,7 @@ final class Failover {
             case REPLICA ->
                 cluster.hasClusterData(state)
                         && (state.data().unread() ? maybe : BY_PROGRESS.compare(state.data(), best.data()) > 0);
-            default -> false;
+            case EMPTY, PRIMARY -> false;
         };
     }
 

@@ -191,37 +191,35 @@ final class PostgresReconciler implements Reconciler<ClusterSpec, PostgresStatus
             Plan<PostgresStatus> plan,
             Decision decision) {
         var newPods = new NewPods(seen, cluster);
-        if (decision.move() instanceof Decision.Update update) {
-            for (String member : update.designation().members()) {
-                if (cluster.surplus(member) && !cluster.pods().containsKey(member)) {
-                    plan = newPods.tryMember(plan, member, update.designation());
+        return switch (decision.move()) {
+            case Decision.Update(var designation) -> {
+                for (String member : designation.members()) {
+                    if (cluster.surplus(member) && !cluster.pods().containsKey(member)) {
+                        plan = newPods.tryMember(plan, member, designation);
+                    }
                 }
+                plan = plan.apply(AgentConfig.write(ClusterResources.designation(seen), designation));
+                yield decision.serving() ? plan : plan.event(decision.reason().text(), decision.message());
             }
-            plan = plan.apply(AgentConfig.write(ClusterResources.designation(seen), update.designation()));
-            return decision.serving() ? plan : plan.event(decision.reason().text(), decision.message());
-        }
-        if (decision.move() instanceof Decision.Create create) {
-            for (String instance : create.instances()) {
-                plan = plan.independently(part -> newPods.create(part, instance));
+            case Decision.Create(var instances) -> {
+                for (String instance : instances) {
+                    plan = plan.independently(part -> newPods.create(part, instance));
+                }
+                yield plan;
             }
-            return plan;
-        }
-        if (decision.move() instanceof Decision.ChangeImage change) {
-            var pod = seen.owned(V1Pod.class, change.instance()).orElseThrow();
-            return plan.patchItems(pod, InstancePod.image(seen, pod, PodTemplate.of(seen.spec())))
-                    .event("InstanceChanged", decision.message());
-        }
-        if (decision.move() instanceof Decision.Recreate recreate) {
-            return newPods.replace(plan, recreate.instance()).event("InstanceChanged", decision.message());
-        }
-        if (decision.move() instanceof Decision.Delete delete) {
-            var claim = Claims.find(seen, delete.instance());
-            var deleted = claim.map(plan::delete).orElse(plan);
-            return seen.owned(V1Pod.class, delete.instance())
-                    .map(deleted::delete)
-                    .orElse(deleted);
-        }
-        return newPods.replaceUnboundClaims(plan);
+            case Decision.ChangeImage(var instance) -> {
+                var pod = seen.owned(V1Pod.class, instance).orElseThrow();
+                yield plan.patchItems(pod, InstancePod.image(seen, pod, PodTemplate.of(seen.spec())))
+                        .event("InstanceChanged", decision.message());
+            }
+            case Decision.Recreate(var instance) ->
+                newPods.replace(plan, instance).event("InstanceChanged", decision.message());
+            case Decision.Delete(var instance) -> {
+                var deleted = Claims.find(seen, instance).map(plan::delete).orElse(plan);
+                yield seen.owned(V1Pod.class, instance).map(deleted::delete).orElse(deleted);
+            }
+            case Decision.Nothing _ -> newPods.replaceUnboundClaims(plan);
+        };
     }
 
     /** Labels each pod with its instance's role, by which the Services select it, and as the spec says. */

@@ -198,7 +198,7 @@ public final class Demo {
     }
 
     private String newest() {
-        return versions.get(versions.size() - 1);
+        return versions.getLast();
     }
 
     Writes withoutOperator() throws Exception {

@@ -78,8 +78,7 @@ public final class LoadWriter implements AutoCloseable {
         this.prefix = prefix;
         this.endpoints = endpoints;
         this.connection = connection;
-        this.thread = new Thread(this::write, "writer");
-        this.thread.setDaemon(true);
+        this.thread = Thread.ofPlatform().name("writer").daemon().unstarted(this::write);
     }
 
     /**
@@ -237,7 +236,7 @@ public final class LoadWriter implements AutoCloseable {
                                 .filter(key -> key.compareTo(name(acknowledged)) < 0)
                                 .count();
                     }
-                    from = bytes(found.get(found.size() - 1) + "\0");
+                    from = bytes(found.getLast() + "\0");
                 }
             } catch (ExecutionException | TimeoutException _) {
                 failedTries.incrementAndGet();

@@ -109,9 +109,7 @@ public final class Quickstart {
         Listener(Termination termination, Thread demo) {
             this.termination = termination;
             this.demo = demo;
-            var thread = new Thread(this::listen, "listener");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("listener").daemon().start(this::listen);
         }
 
         private void listen() {

@@ -16,7 +16,7 @@ public record Upgrade(EtcdAdmin admin, String cluster, List<String> versions) {
     }
 
     private String newest() {
-        return versions.get(versions.size() - 1);
+        return versions.getLast();
     }
 
     /** Declares the newest version, and that an upgrade may pass through the others only. */

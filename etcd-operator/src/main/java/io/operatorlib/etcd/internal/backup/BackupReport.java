@@ -181,7 +181,7 @@ public final class BackupReport {
         var results = jobs.stream().flatMap(this::findSnapshots).toList();
         // a snapshot from a node whose clock was ahead must not stay the last one
         var future = seen.now().plus(CLOCKS_DIFFER);
-        var limit = !results.isEmpty() && time(results.get(results.size() - 1)).isBefore(future) ? future : Instant.MAX;
+        var limit = !results.isEmpty() && time(results.getLast()).isBefore(future) ? future : Instant.MAX;
         var stored = Stream.concat(before.map(BackupStatus::snapshot).stream(), results.stream())
                 .filter(snapshot -> time(snapshot).isBefore(limit))
                 .toList();
@@ -195,7 +195,7 @@ public final class BackupReport {
                 last,
                 verified,
                 cron.orElse(null),
-                jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).name(),
+                jobs.isEmpty() ? null : jobs.getLast().name(),
                 null,
                 findKeys(last),
                 null);
@@ -301,9 +301,7 @@ public final class BackupReport {
         }
         if (!jobs.isEmpty()) {
             return Condition.ready(
-                    false,
-                    Waiting.RUNNING,
-                    "the Job " + jobs.get(jobs.size() - 1).name() + " takes a snapshot");
+                    false, Waiting.RUNNING, "the Job " + jobs.getLast().name() + " takes a snapshot");
         }
         return cron.isPresent()
                 ? Condition.ready(false, Waiting.SCHEDULED, "the CronJob is being created")

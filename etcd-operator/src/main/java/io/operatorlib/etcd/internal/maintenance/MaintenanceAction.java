@@ -84,29 +84,33 @@ public sealed interface MaintenanceAction extends ExternalAction {
                             .noneMatch(member -> Alarms.of(member).contains(Alarms.Type.CORRUPT)),
                     action,
                     "the alarm CORRUPT is raised");
-            if (action instanceof Defragment defragment) {
-                must(fresh.ids().equals(defragment.expected()), action, "the member list has changed");
-                var needed = Databases.hasNoSpace(fresh) ? fresh.voters() : fresh.members();
-                must(needed.stream().allMatch(Membership.Member::serving), action, "a member does not serve");
-                must(needed.size() == 1 || fresh.leader() != defragment.id(), action, "it is the leader");
-                etcd.defragment(endpoint(fresh.member(defragment.id()).stream(), endpoints), context.timeout(BEGUN));
-                return;
+            switch (action) {
+                case Defragment defragment -> {
+                    must(fresh.ids().equals(defragment.expected()), action, "the member list has changed");
+                    var needed = Databases.hasNoSpace(fresh) ? fresh.voters() : fresh.members();
+                    must(needed.stream().allMatch(Membership.Member::serving), action, "a member does not serve");
+                    must(needed.size() == 1 || fresh.leader() != defragment.id(), action, "it is the leader");
+                    etcd.defragment(
+                            endpoint(fresh.member(defragment.id()).stream(), endpoints), context.timeout(BEGUN));
+                }
+                case Compact _, Disarm _ when !Databases.hasNoSpace(fresh) -> {} // the alarm has ended meanwhile
+                case Compact compact ->
+                    etcd.compact(
+                            servingVoter(fresh, endpoints), compact.revision(), context.timeout(Etcd.CHANGE_DEADLINE));
+                case Disarm(var clusterId, var limits) -> {
+                    var ask = servingVoter(fresh, endpoints);
+                    must(
+                            etcd.databases(clusterId, endpoints).stream()
+                                    .allMatch(one -> one.size() <= limits.getOrDefault(one.memberId(), Long.MAX_VALUE)),
+                            action,
+                            "a database is full");
+                    etcd.clearNoSpaceAlarms(ask, context.timeout(Etcd.CHANGE_DEADLINE));
+                }
             }
-            if (!Databases.hasNoSpace(fresh)) {
-                return;
-            }
-            var ask = endpoint(fresh.voters().stream().filter(Membership.Member::serving), endpoints);
-            if (action instanceof Compact compact) {
-                etcd.compact(ask, compact.revision(), context.timeout(Etcd.CHANGE_DEADLINE));
-                return;
-            }
-            var limits = ((Disarm) action).limits();
-            must(
-                    etcd.databases(action.clusterId(), endpoints).stream()
-                            .allMatch(one -> one.size() <= limits.getOrDefault(one.memberId(), Long.MAX_VALUE)),
-                    action,
-                    "a database is full");
-            etcd.clearNoSpaceAlarms(ask, context.timeout(Etcd.CHANGE_DEADLINE));
+        }
+
+        private static Etcd.Endpoint servingVoter(Membership fresh, List<Etcd.Endpoint> endpoints) {
+            return endpoint(fresh.voters().stream().filter(Membership.Member::serving), endpoints);
         }
 
         private static Etcd.Endpoint endpoint(Stream<Membership.Member> members, List<Etcd.Endpoint> endpoints) {

@@ -82,13 +82,12 @@ public final class MembershipObserver implements ExternalStateSource<ClusterSpec
                         .map(since -> since.plus(MemberHolds.TIME_TO_JOIN).isAfter(seen.now()))
                         .orElse(true);
         var changing = moves ? CHANGING : DEGRADED;
-        if (!(seen.externalState(Membership.class) instanceof ExternalState.Unknown<Membership> unknown)) {
-            return whileServing(view, changing);
-        }
-        if (view.failedWith(EtcdException.Reason.AUTHENTICATION)) {
-            return BLOCKED;
-        }
-        return unknown.pending() || !view.hasFormed() || view.record().hibernating() ? changing : DEGRADED;
+        return switch (seen.externalState(Membership.class)) {
+            case ExternalState.Known<?> _ -> whileServing(view, changing);
+            case ExternalState.Unknown<?> _ when view.failedWith(EtcdException.Reason.AUTHENTICATION) -> BLOCKED;
+            case ExternalState.Unknown<?> unknown ->
+                unknown.pending() || !view.hasFormed() || view.record().hibernating() ? changing : DEGRADED;
+        };
     }
 
     private static Duration whileServing(ClusterView view, Duration changing) {

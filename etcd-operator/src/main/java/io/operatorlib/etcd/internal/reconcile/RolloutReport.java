@@ -14,7 +14,16 @@ final class RolloutReport {
 
     /** The progress; empty if the members match the spec, or if the spec cannot be carried out. */
     static Optional<ClusterStatus.Rollout> of(ClusterView view, Lifecycle state, Report next) {
-        if (!(state instanceof Lifecycle.Serving || state instanceof Lifecycle.Unreachable)) {
+        boolean rollsOut = switch (state) {
+            case Lifecycle.Serving _, Lifecycle.Unreachable _ -> true;
+            case Lifecycle.Held _,
+                    Lifecycle.Adopting _,
+                    Lifecycle.Replacing _,
+                    Lifecycle.Observing _,
+                    Lifecycle.Bootstrapping _,
+                    Lifecycle.Hibernating _ -> false;
+        };
+        if (!rollsOut) {
             return Optional.empty();
         }
         return Optional.of(view.target())

@@ -172,18 +172,13 @@ public final class UserChanges {
     }
 
     private static String text(Change change) {
-        if (change instanceof EtcdAuth.Enable enable) {
-            return "turning authentication " + (enable.enabled() ? "on" : "off");
-        }
-        if (change instanceof EtcdAuth.AddUser add) {
-            return "adding " + add.user();
-        }
-        if (change instanceof EtcdAuth.DeleteUser delete) {
-            return "deleting " + delete.user();
-        }
-        if (change instanceof EtcdAuth.SetPassword set) {
-            return "setting the password of " + set.user();
-        }
-        return "updating roles";
+        return switch (change) {
+            case EtcdAuth.Enable(var enabled) -> "turning authentication " + (enabled ? "on" : "off");
+            case EtcdAuth.AddUser add -> "adding " + add.user();
+            case EtcdAuth.DeleteUser(var user) -> "deleting " + user;
+            case EtcdAuth.SetPassword set -> "setting the password of " + set.user();
+            case EtcdAuth.AddRole _, EtcdAuth.DeleteRole _, EtcdAuth.GrantRole _, EtcdAuth.Grant _, EtcdAuth.Revoke _ ->
+                "updating roles";
+        };
     }
 }

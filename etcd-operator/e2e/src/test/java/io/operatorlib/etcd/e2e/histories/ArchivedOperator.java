@@ -99,7 +99,6 @@ public final class ArchivedOperator {
     private static List<String> command(Path app, String archiveOption) {
         return List.of(
                 JAVA + "/bin/java",
-                "-XX:+IgnoreUnrecognizedVMOptions",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+UseTransparentHugePages",
                 "-Xlog:pagesize=off",

@@ -23,7 +23,7 @@ final class Completion {
     /** @param words the last one is being typed */
     static List<String> complete(Plugin plugin, CommandLine line, List<String> words) {
         var before = new ArrayList<>(words);
-        String typed = before.isEmpty() ? "" : before.remove(before.size() - 1);
+        String typed = before.isEmpty() ? "" : before.removeLast();
         if (before.contains("--")) {
             return List.of(FILES);
         }
@@ -39,7 +39,7 @@ final class Completion {
         plugin.readFlags(parsed);
         var level = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
         var command = level.commandSpec();
-        var option = before.isEmpty() ? null : command.optionsMap().get(before.get(before.size() - 1));
+        var option = before.isEmpty() ? null : command.optionsMap().get(before.getLast());
         Stream<String> candidates;
         if (option != null && option.arity().min() > 0) {
             if (Set.of("--kubeconfig", "--cache-dir", "--file").contains(option.longestName())) {

@@ -132,7 +132,7 @@ final class StatusCommand extends ClusterCommand {
 
     private static Doc findLastPeriod(Doc backup) {
         var periods = backup.list("status.continuous.periods");
-        return periods.isEmpty() ? Doc.NONE : periods.get(periods.size() - 1);
+        return periods.isEmpty() ? Doc.NONE : periods.getLast();
     }
 
     /** The time of the newest state that can be restored; the epoch if it is unknown. */

@@ -174,9 +174,7 @@ public final class LocalHost implements Host, AutoCloseable {
 
     private static <T> Future<T> inBackground(Callable<T> work) {
         var task = new FutureTask<>(work);
-        var thread = new Thread(task);
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().start(task);
         return task;
     }
 

@@ -6,7 +6,7 @@ public record Terminal(Host host) {
     private static final int WIDEST = 120;
 
     public int width() {
-        return Math.max(NARROWEST, Math.min(WIDEST, host.columns()));
+        return Math.clamp(host.columns(), NARROWEST, WIDEST);
     }
 
     /** One line of the result. */

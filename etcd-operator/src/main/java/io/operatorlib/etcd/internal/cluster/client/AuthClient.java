@@ -109,61 +109,50 @@ public record AuthClient(Channel channel, Duration deadline) implements EtcdAuth
     }
 
     private static Object send(Change change, AuthGrpc.AuthBlockingStub stub) {
-        if (change instanceof AddUser add) {
-            return stub.userAdd(AuthUserAddRequest.newBuilder()
-                    .setName(add.user())
-                    .setPassword(add.password())
-                    .build());
-        }
-        if (change instanceof SetPassword set) {
-            return stub.userChangePassword(AuthUserChangePasswordRequest.newBuilder()
-                    .setName(set.user())
-                    .setPassword(set.password())
-                    .build());
-        }
-        if (change instanceof DeleteUser delete) {
-            return stub.userDelete(
-                    AuthUserDeleteRequest.newBuilder().setName(delete.user()).build());
-        }
-        if (change instanceof GrantRole grant) {
-            return stub.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
-                    .setUser(grant.user())
-                    .setRole(grant.role())
-                    .build());
-        }
-        if (change instanceof Enable enable) {
-            return enable.enabled()
-                    ? stub.authEnable(AuthEnableRequest.getDefaultInstance())
-                    : stub.authDisable(AuthDisableRequest.getDefaultInstance());
-        }
-        return sendForRole(change, stub);
+        return switch (change) {
+            case AddUser(var user, var password) ->
+                stub.userAdd(AuthUserAddRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(password)
+                        .build());
+            case SetPassword(var user, var password) ->
+                stub.userChangePassword(AuthUserChangePasswordRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(password)
+                        .build());
+            case DeleteUser(var user) ->
+                stub.userDelete(AuthUserDeleteRequest.newBuilder().setName(user).build());
+            case GrantRole(var user, var role) ->
+                stub.userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(user)
+                        .setRole(role)
+                        .build());
+            case Enable(var enabled) ->
+                enabled
+                        ? stub.authEnable(AuthEnableRequest.getDefaultInstance())
+                        : stub.authDisable(AuthDisableRequest.getDefaultInstance());
+            case AddRole(var role) ->
+                stub.roleAdd(AuthRoleAddRequest.newBuilder().setName(role).build());
+            case DeleteRole(var role) ->
+                stub.roleDelete(AuthRoleDeleteRequest.newBuilder().setRole(role).build());
+            case Grant(var role, var permission) -> stub.roleGrantPermission(buildGrant(role, permission));
+            case Revoke(var role, var permission) ->
+                stub.roleRevokePermission(AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole(role)
+                        .setKey(bytes(permission.start()))
+                        .setRangeEnd(bytes(permission.end()))
+                        .build());
+        };
     }
 
-    private static Object sendForRole(Change change, AuthGrpc.AuthBlockingStub stub) {
-        if (change instanceof AddRole add) {
-            return stub.roleAdd(
-                    AuthRoleAddRequest.newBuilder().setName(add.role()).build());
-        }
-        if (change instanceof DeleteRole delete) {
-            return stub.roleDelete(
-                    AuthRoleDeleteRequest.newBuilder().setRole(delete.role()).build());
-        }
-        if (change instanceof Revoke revoke) {
-            return stub.roleRevokePermission(AuthRoleRevokePermissionRequest.newBuilder()
-                    .setRole(revoke.role())
-                    .setKey(bytes(revoke.permission().start()))
-                    .setRangeEnd(bytes(revoke.permission().end()))
-                    .build());
-        }
-        var grant = (Grant) change;
-        var permission = grant.permission();
+    private static AuthRoleGrantPermissionRequest buildGrant(String role, Permission permission) {
         var writing = permission.read() ? READWRITE : WRITE;
-        var request = AuthRoleGrantPermissionRequest.newBuilder().setName(grant.role());
+        var request = AuthRoleGrantPermissionRequest.newBuilder().setName(role);
         request.getPermBuilder()
                 .setKey(bytes(permission.start()))
                 .setRangeEnd(bytes(permission.end()))
                 .setPermType(permission.write() ? writing : READ);
-        return stub.roleGrantPermission(request.build());
+        return request.build();
     }
 
     /** A change of users can end the client's own token. etcd then refuses the request without effect, and the next has a new one. */

@@ -43,47 +43,28 @@ public final class MembershipActionHandler implements ActionHandler<EtcdAct, Clu
                 return;
             }
             check(act, fresh);
-            if (act instanceof EtcdAct.PrepareUpgrade prepare) {
-                etcd.prepareUpgrade(
-                        prepare.minor(),
-                        coordinator(fresh, endpoints, 0),
-                        endpoints,
-                        () -> context.timeout(Etcd.CHANGE_DEADLINE));
-            } else {
-                perform(act, fresh, endpoints, context.timeout(Etcd.CHANGE_DEADLINE));
-            }
+            perform(act, fresh, endpoints, context);
         } catch (EtcdException e) {
             throw new ActionRejectedException(e.reason().code(), Objects.toString(e.getMessage(), ""), e);
         }
     }
 
     private boolean done(EtcdAct act, Membership fresh, List<Etcd.Endpoint> endpoints) {
-        if (act instanceof EtcdAct.EnableDowngrade enable) {
-            var version = etcd.version(act.clusterId(), endpoints);
-            return version.downgrading() || enable.version().equals("3." + version.minor());
-        }
-        if (act instanceof EtcdAct.ConfirmHealthy || act instanceof EtcdAct.PrepareUpgrade) {
-            return false;
-        }
-        if (act instanceof EtcdAct.CancelDowngrade) {
-            return !etcd.version(act.clusterId(), endpoints).downgrading();
-        }
-        if (act instanceof EtcdAct.AddLearner add) {
-            return fresh.member(add.peerUrl()).isPresent();
-        }
-        if (act instanceof EtcdAct.ChangePeerUrl change) {
-            return fresh.member(change.peerUrl()).isPresent();
-        }
-        if (act instanceof EtcdAct.Promote promote) {
-            return fresh.member(promote.id())
-                    .filter(member -> !member.learner())
-                    .isPresent();
-        }
-        if (act instanceof EtcdAct.Remove remove) {
-            return fresh.member(remove.id()).isEmpty();
-        }
-        var move = (EtcdAct.MoveLeader) act;
-        return fresh.leader() != 0 && fresh.leader() != move.from();
+        return switch (act) {
+            case EtcdAct.AddLearner add -> fresh.member(add.peerUrl()).isPresent();
+            case EtcdAct.Promote promote ->
+                fresh.member(promote.id()).filter(member -> !member.learner()).isPresent();
+            case EtcdAct.Remove remove -> fresh.member(remove.id()).isEmpty();
+            case EtcdAct.MoveLeader move -> fresh.leader() != 0 && fresh.leader() != move.from();
+            case EtcdAct.ChangePeerUrl change -> fresh.member(change.peerUrl()).isPresent();
+            case EtcdAct.EnableDowngrade enable -> {
+                var version = etcd.version(act.clusterId(), endpoints);
+                yield version.downgrading() || enable.version().equals("3." + version.minor());
+            }
+            case EtcdAct.CancelDowngrade _ ->
+                !etcd.version(act.clusterId(), endpoints).downgrading();
+            case EtcdAct.ConfirmHealthy _, EtcdAct.PrepareUpgrade _ -> false;
+        };
     }
 
     private static void check(EtcdAct act, Membership fresh) {
@@ -93,26 +74,32 @@ public final class MembershipActionHandler implements ActionHandler<EtcdAct, Clu
         }
         int voters = fresh.voters().size();
         int healthy = healthy(fresh.voters());
-        if (act instanceof EtcdAct.AddLearner) {
-            boolean alone = fresh.members().stream().allMatch(Membership.Member::started)
-                    && fresh.members().size() == voters;
-            must(alone, act, "another member has not started or has no vote yet");
-            must(Quorum.mayAdd(voters, healthy), act, healthy + " of " + voters + " voters are healthy");
-        } else if (act instanceof EtcdAct.Promote promote) {
-            var learner = member(fresh, promote.id());
-            must(learner.serving(), act, "the learner does not answer, or has not caught up");
-            must(Quorum.mayPromote(voters, healthy), act, healthy + " of " + voters + " voters are healthy");
-        } else if (act instanceof EtcdAct.Remove remove) {
-            checkRemoval(remove, fresh, voters, healthy);
-        } else if (act instanceof EtcdAct.MoveLeader move) {
-            var successor = member(fresh, move.to());
-            must(!successor.learner() && successor.serving(), act, "the new leader would not be healthy");
-        } else {
-            must(healthy == voters, act, healthy + " of " + voters + " voters are healthy");
-            must(
-                    !(act instanceof EtcdAct.ConfirmHealthy confirm) || voters == 1 || fresh.leader() != confirm.id(),
-                    act,
-                    "it is the leader");
+        String health = healthy + " of " + voters + " voters are healthy";
+        switch (act) {
+            case EtcdAct.AddLearner _ -> {
+                boolean alone = fresh.members().stream().allMatch(Membership.Member::started)
+                        && fresh.members().size() == voters;
+                must(alone, act, "another member has not started or has no vote yet");
+                must(Quorum.mayAdd(voters, healthy), act, health);
+            }
+            case EtcdAct.Promote promote -> {
+                var learner = member(fresh, promote.id());
+                must(learner.serving(), act, "the learner does not answer, or has not caught up");
+                must(Quorum.mayPromote(voters, healthy), act, health);
+            }
+            case EtcdAct.Remove remove -> checkRemoval(remove, fresh, voters, healthy);
+            case EtcdAct.MoveLeader move -> {
+                var successor = member(fresh, move.to());
+                must(!successor.learner() && successor.serving(), act, "the new leader would not be healthy");
+            }
+            case EtcdAct.ConfirmHealthy confirm -> {
+                must(healthy == voters, act, health);
+                must(voters == 1 || fresh.leader() != confirm.id(), act, "it is the leader");
+            }
+            case EtcdAct.ChangePeerUrl _,
+                    EtcdAct.EnableDowngrade _,
+                    EtcdAct.CancelDowngrade _,
+                    EtcdAct.PrepareUpgrade _ -> must(healthy == voters, act, health);
         }
     }
 
@@ -132,22 +119,28 @@ public final class MembershipActionHandler implements ActionHandler<EtcdAct, Clu
         }
     }
 
-    private void perform(EtcdAct act, Membership fresh, List<Etcd.Endpoint> endpoints, Duration atMost) {
-        if (act instanceof EtcdAct.AddLearner add) {
-            etcd.addLearner(coordinator(fresh, endpoints, 0), add.peerUrl(), atMost);
-        } else if (act instanceof EtcdAct.Promote promote) {
-            etcd.promote(coordinator(fresh, endpoints, 0), promote.id(), atMost);
-        } else if (act instanceof EtcdAct.Remove remove) {
-            etcd.remove(coordinator(fresh, endpoints, remove.id()), remove.id(), atMost);
-        } else if (act instanceof EtcdAct.MoveLeader move) {
-            etcd.moveLeader(endpoint(member(fresh, move.from()), endpoints), move.to(), atMost);
-        } else if (act instanceof EtcdAct.ChangePeerUrl change) {
-            long other = fresh.voters().size() == 1 ? 0 : change.id();
-            etcd.updatePeerUrl(coordinator(fresh, endpoints, other), change.id(), change.peerUrl(), atMost);
-        } else if (act instanceof EtcdAct.EnableDowngrade enable) {
-            etcd.enableDowngrade(coordinator(fresh, endpoints, 0), enable.version(), atMost);
-        } else if (act instanceof EtcdAct.CancelDowngrade) {
-            etcd.cancelDowngrade(coordinator(fresh, endpoints, 0), atMost);
+    private void perform(EtcdAct act, Membership fresh, List<Etcd.Endpoint> endpoints, ActionContext context) {
+        Duration atMost = context.timeout(Etcd.CHANGE_DEADLINE);
+        switch (act) {
+            case EtcdAct.AddLearner add -> etcd.addLearner(coordinator(fresh, endpoints, 0), add.peerUrl(), atMost);
+            case EtcdAct.Promote promote -> etcd.promote(coordinator(fresh, endpoints, 0), promote.id(), atMost);
+            case EtcdAct.Remove remove -> etcd.remove(coordinator(fresh, endpoints, remove.id()), remove.id(), atMost);
+            case EtcdAct.MoveLeader move ->
+                etcd.moveLeader(endpoint(member(fresh, move.from()), endpoints), move.to(), atMost);
+            case EtcdAct.ChangePeerUrl change -> {
+                long other = fresh.voters().size() == 1 ? 0 : change.id();
+                etcd.updatePeerUrl(coordinator(fresh, endpoints, other), change.id(), change.peerUrl(), atMost);
+            }
+            case EtcdAct.EnableDowngrade enable ->
+                etcd.enableDowngrade(coordinator(fresh, endpoints, 0), enable.version(), atMost);
+            case EtcdAct.CancelDowngrade _ -> etcd.cancelDowngrade(coordinator(fresh, endpoints, 0), atMost);
+            case EtcdAct.PrepareUpgrade prepare ->
+                etcd.prepareUpgrade(
+                        prepare.minor(),
+                        coordinator(fresh, endpoints, 0),
+                        endpoints,
+                        () -> context.timeout(Etcd.CHANGE_DEADLINE));
+            case EtcdAct.ConfirmHealthy _ -> {} // its check is all that it does
         }
     }
 

@@ -304,7 +304,7 @@ public final class Rollout {
         if (size == 0 || voters.size() <= size || !voters.stream().allMatch(Unit::serves)) {
             return Optional.empty();
         }
-        var last = voters.get(voters.size() - 1);
+        var last = voters.getLast();
         var other = voters.get(voters.size() - 2);
         return last.member().leader()
                         && (rankForRemoval(last) != rankForRemoval(other) || last.ready() != other.ready())

@@ -137,18 +137,12 @@ public record RolloutTarget(
             // its data may be of any patch, so it must not skip the release that an upgrade needs first
             running.add(new EtcdRelease(minor.get(), 0));
         }
-        var next = UpgradePath.next(minor.get(), running, release, spec.releasesOfPath());
-        if (next instanceof UpgradePath.Refused no) {
-            return refused(current, no.why());
-        }
-        if (next instanceof UpgradePath.PrepareDowngrade prepare) {
-            return waiting(
-                    current,
-                    declared,
-                    "etcd prepares its data for version 3." + prepare.minor(),
-                    OptionalInt.of(prepare.minor()));
-        }
-        return through(((UpgradePath.Through) next).releases(), current, declared);
+        return switch (UpgradePath.next(minor.get(), running, release, spec.releasesOfPath())) {
+            case UpgradePath.Refused(var why) -> refused(current, why);
+            case UpgradePath.PrepareDowngrade(var lower) ->
+                waiting(current, declared, "etcd prepares its data for version 3." + lower, OptionalInt.of(lower));
+            case UpgradePath.Through(var releases) -> through(releases, current, declared);
+        };
     }
 
     private static RolloutTarget through(List<EtcdRelease> path, MemberTemplate current, MemberTemplate declared) {

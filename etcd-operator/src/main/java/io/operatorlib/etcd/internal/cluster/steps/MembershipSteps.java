@@ -43,65 +43,60 @@ public final class MembershipSteps {
     }
 
     Proposal propose(Move move) {
-        if (move instanceof Move.CreateCandidate) {
-            return createCandidate();
-        }
-        if (move instanceof Move.AddLearner add) {
-            String name = add.member().name();
-            var act = new EtcdAct.AddLearner(
-                    membership.clusterId(),
-                    membership.ids(),
-                    name,
-                    view.template(name).peerUrl(view.meta(), name));
-            return change(
-                    Impact.JOIN,
-                    Bootstrap.openGate(withVolume(EMPTY, name).run(act), view.pod(name))
-                            .event("MemberAdded", "added the learner " + name),
-                    "adding the learner " + name);
-        }
-        if (move instanceof Move.OpenGate open) {
-            String name = open.member().name();
-            return change(
-                    open.member().state().voter() ? Impact.NONE : Impact.JOIN,
-                    Bootstrap.openGate(EMPTY, view.pod(name)),
-                    "starting " + name);
-        }
-        if (move instanceof Move.Promote promote) {
-            String name = promote.member().name();
-            var act = new EtcdAct.Promote(
-                    membership.clusterId(), membership.ids(), promote.member().id(), name);
-            return change(
-                    Impact.JOIN,
-                    EMPTY.run(act).event("MemberPromoted", name + " is a voting member now"),
-                    "promoting " + name + " to a voting member");
-        }
-        if (move instanceof Move.MoveLeader hand) {
-            return remove(hand.from()).withSuccessor(hand.to());
-        }
-        if (move instanceof Move.Remove remove) {
-            return remove(remove.member());
-        }
-        if (move instanceof Move.DeletePod delete) {
-            String name = delete.member().name();
-            boolean former = delete.member().state() == MemberState.UNLISTED_RUNNING;
-            return change(
-                            Impact.NONE,
-                            former ? releaseVolume(name) : EMPTY,
-                            "deleting the pod " + name + ", which is not a member")
-                    .withDeletedPods(view.pod(name));
-        }
-        if (move instanceof Move.RestorePod restore) {
+        return switch (move) {
+            case Move.CreateCandidate _ -> createCandidate();
+            case Move.AddLearner(var member) -> addLearner(member.name());
+            case Move.OpenGate(var member) ->
+                change(
+                        member.state().voter() ? Impact.NONE : Impact.JOIN,
+                        Bootstrap.openGate(EMPTY, view.pod(member.name())),
+                        "starting " + member.name());
+            case Move.Promote(var member) -> promote(member);
+            case Move.MoveLeader(var from, var to) -> remove(from).withSuccessor(to);
+            case Move.Remove(var member) -> remove(member);
+            case Move.DeletePod(var member) -> deletePod(member);
             // Corrections does that, for all members at once
-            return change(
-                    Impact.NONE,
-                    EMPTY,
-                    "recreating the pod of " + restore.member().name() + " on its volume");
-        }
-        if (move instanceof Move.ReleaseVolume release) {
-            String name = release.member().name();
-            return change(Impact.NONE, releaseVolume(name), "releasing the volume of the former member " + name);
-        }
-        return Hibernation.begin(view);
+            case Move.RestorePod(var member) ->
+                change(Impact.NONE, EMPTY, "recreating the pod of " + member.name() + " on its volume");
+            case Move.ReleaseVolume(var member) ->
+                change(
+                        Impact.NONE,
+                        releaseVolume(member.name()),
+                        "releasing the volume of the former member " + member.name());
+            case Move.Hibernate _ -> Hibernation.begin(view);
+        };
+    }
+
+    private Proposal addLearner(String name) {
+        var act = new EtcdAct.AddLearner(
+                membership.clusterId(),
+                membership.ids(),
+                name,
+                view.template(name).peerUrl(view.meta(), name));
+        return change(
+                Impact.JOIN,
+                Bootstrap.openGate(withVolume(EMPTY, name).run(act), view.pod(name))
+                        .event("MemberAdded", "added the learner " + name),
+                "adding the learner " + name);
+    }
+
+    private Proposal promote(Member learner) {
+        String name = learner.name();
+        var act = new EtcdAct.Promote(membership.clusterId(), membership.ids(), learner.id(), name);
+        return change(
+                Impact.JOIN,
+                EMPTY.run(act).event("MemberPromoted", name + " is a voting member now"),
+                "promoting " + name + " to a voting member");
+    }
+
+    private Proposal deletePod(Member unlisted) {
+        String name = unlisted.name();
+        boolean former = unlisted.state() == MemberState.UNLISTED_RUNNING;
+        return change(
+                        Impact.NONE,
+                        former ? releaseVolume(name) : EMPTY,
+                        "deleting the pod " + name + ", which is not a member")
+                .withDeletedPods(view.pod(name));
     }
 
     // the pod is created before the claim: a claim without a pod looks like that of a former member

@@ -84,10 +84,12 @@ final class RolloutSteps {
 
     /** A downgrade that was enabled and never finished would keep the cluster version low. */
     private Rollout.Step versionStep(Rollout rollout) {
-        if (version() instanceof ExternalState.Known<ClusterVersion> known) {
-            return known.value().downgrading() ? new Rollout.CancelDowngrade() : rollout.next();
-        }
-        return new Rollout.Wait(Reason.ROLLING_OUT, "the cluster version is being read", false);
+        return switch (version()) {
+            case ExternalState.Known(var version) ->
+                version.downgrading() ? new Rollout.CancelDowngrade() : rollout.next();
+            case ExternalState.Unknown<?> _ ->
+                new Rollout.Wait(Reason.ROLLING_OUT, "the cluster version is being read", false);
+        };
     }
 
     private ExternalState<ClusterVersion> version() {
@@ -95,40 +97,32 @@ final class RolloutSteps {
     }
 
     Contribution propose(Rollout.Step step) {
-        if (step instanceof Rollout.Wait wait) {
-            return Contribution.of(wait.blocked() ? wait.report() : describeWait(view, wait.report()));
-        }
-        if (step instanceof Rollout.MoveLeader move) {
-            return unlessRefused(restart(move.from()).withSuccessor(move.to()));
-        }
-        if (step instanceof Rollout.ChangeImage change) {
-            return unlessRefused(restart(change.member()));
-        }
-        if (step instanceof Rollout.Recreate recreate) {
-            return unlessRefused(restart(recreate.member()));
-        }
-        if (step instanceof Rollout.Replace replace) {
-            return Contribution.of(new MembershipSteps(view, priority, Optional.empty())
-                    .remove(replace.member(), "it cannot run with its settings")
-                    .withReport(Report.waiting(
-                            Reason.ROLLING_OUT,
-                            "replacing " + replace.member().name() + ", which cannot run with its settings")));
-        }
-        if (step instanceof Rollout.PrepareDowngrade prepare) {
-            var act = new EtcdAct.EnableDowngrade(membership.clusterId(), membership.ids(), "3." + prepare.minor());
-            return reconfigure(
-                    EMPTY.run(act).event("Downgrading", target.message()), Reason.DOWNGRADING, target.message());
-        }
-        if (step instanceof Rollout.CancelDowngrade) {
-            return reconfigure(
-                    EMPTY.run(new EtcdAct.CancelDowngrade(membership.clusterId(), membership.ids())),
-                    Reason.ROLLING_OUT,
-                    "cancelling a downgrade that was enabled and not finished");
-        }
-        if (step instanceof Rollout.ChangePeerUrls change) {
-            return changePeerUrl(change.to() == RolloutTarget.PeerUrls.ENCRYPTED);
-        }
-        throw new IllegalStateException("not a step: " + step);
+        return switch (step) {
+            case Rollout.Wait wait ->
+                Contribution.of(wait.blocked() ? wait.report() : describeWait(view, wait.report()));
+            case Rollout.MoveLeader(var from, var to) ->
+                unlessRefused(restart(from).withSuccessor(to));
+            case Rollout.ChangeImage(var member) -> unlessRefused(restart(member));
+            case Rollout.Recreate(var member) -> unlessRefused(restart(member));
+            case Rollout.Replace(var member) ->
+                Contribution.of(new MembershipSteps(view, priority, Optional.empty())
+                        .remove(member, "it cannot run with its settings")
+                        .withReport(Report.waiting(
+                                Reason.ROLLING_OUT,
+                                "replacing " + member.name() + ", which cannot run with its settings")));
+            case Rollout.PrepareDowngrade(var minor) -> {
+                var act = new EtcdAct.EnableDowngrade(membership.clusterId(), membership.ids(), "3." + minor);
+                yield reconfigure(
+                        EMPTY.run(act).event("Downgrading", target.message()), Reason.DOWNGRADING, target.message());
+            }
+            case Rollout.CancelDowngrade _ ->
+                reconfigure(
+                        EMPTY.run(new EtcdAct.CancelDowngrade(membership.clusterId(), membership.ids())),
+                        Reason.ROLLING_OUT,
+                        "cancelling a downgrade that was enabled and not finished");
+            case Rollout.ChangePeerUrls(var to) -> changePeerUrl(to == RolloutTarget.PeerUrls.ENCRYPTED);
+            case Rollout.Done _ -> throw new IllegalStateException("not a step: " + step);
+        };
     }
 
     /** A wait for members, with what their pods and volume claims tell about the cause. */

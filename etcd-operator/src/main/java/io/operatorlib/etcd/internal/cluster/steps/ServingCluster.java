@@ -138,37 +138,48 @@ public final class ServingCluster {
                     .withSuccessor(handOver.get().to()));
         }
         var decision = Planner.plan(rollout.members(), size);
-        boolean tidies = decision instanceof Decision.Do next && !(next.move() instanceof Move.RestorePod);
+        boolean tidies = decision instanceof Decision.Do(var next) && !(next instanceof Move.RestorePod);
         if (view.shouldHibernate() && !tidies) {
             return Contribution.of(Hibernation.begin(view));
         }
-        if (decision instanceof Decision.Do next) {
-            return move(next.move());
-        }
-        if (decision instanceof Decision.Wait wait) {
-            return protect(
-                    rollout.findReplacement(new Corrections(view)::needsSpec)
-                            .map(rolloutSteps::propose)
-                            .orElseGet(() -> await(wait)),
-                    rollout.isUnderWay());
-        }
-        return decision instanceof Decision.Blocked blocked ? Contribution.of(Report.of(blocked)) : rollOut();
+        return switch (decision) {
+            case Decision.Do(var move) -> move(move);
+            case Decision.Wait wait ->
+                protect(
+                        rollout.findReplacement(new Corrections(view)::needsSpec)
+                                .map(rolloutSteps::propose)
+                                .orElseGet(() -> await(wait)),
+                        rollout.isUnderWay());
+            case Decision.Blocked blocked -> Contribution.of(Report.of(blocked));
+            case Decision.Settled _ -> rollOut();
+        };
     }
 
     private Contribution move(Move move) {
-        if (move instanceof Move.Hibernate && !view.shouldHibernate()) {
-            return Contribution.NONE; // the target is refused, and says why
-        }
-        if (move instanceof Move.Promote promote) {
-            var unfit = rollout.unfit(promote.member()).or(() -> findBrokenSuccessor(promote.member()));
-            if (unfit.isPresent()) {
-                return rolloutSteps.propose(unfit.get());
+        return switch (move) {
+            // unless the cluster should hibernate, the target is refused, and says why
+            case Move.Hibernate _ -> view.shouldHibernate() ? propose(move) : Contribution.NONE;
+            case Move.Promote(var learner) ->
+                rollout.unfit(learner)
+                        .or(() -> findBrokenSuccessor(learner))
+                        .map(rolloutSteps::propose)
+                        .orElseGet(() -> propose(move));
+            case Move.Remove(var member) -> {
+                var proposed = propose(move);
+                yield holdForSuccessor(member).map(proposed::with).orElse(proposed);
             }
-        }
-        var proposed = Contribution.of(membershipSteps.propose(move));
-        return move instanceof Move.Remove remove
-                ? holdForSuccessor(remove.member()).map(proposed::with).orElse(proposed)
-                : proposed;
+            case Move.CreateCandidate _,
+                    Move.AddLearner _,
+                    Move.OpenGate _,
+                    Move.MoveLeader _,
+                    Move.DeletePod _,
+                    Move.RestorePod _,
+                    Move.ReleaseVolume _ -> propose(move);
+        };
+    }
+
+    private Contribution propose(Move move) {
+        return Contribution.of(membershipSteps.propose(move));
     }
 
     /** The quorum should not depend on a further member that cannot take the clients of its predecessor. */

@@ -72,7 +72,7 @@ final class LatestChoice {
                 .snapshots()
                 .forEach(snapshot -> others.add(snapshot.manifest().clusterId()));
         own.forEach(snapshot -> others.remove(snapshot.manifest().clusterId()));
-        var began = own.get(own.size() - 1).manifest().time();
+        var began = own.getLast().manifest().time();
         return listEnds(all)
                 .filter(end -> end.time().isAfter(began))
                 .map(End::clusterId)

@@ -98,18 +98,14 @@ public final class RestoreChoice {
             refuseEmptyStartBesideChanges();
             return SnapshotChoice.of(stored.listing(), request.own()).map(Choice::of); // refuses unreadable ones
         }
-        if (request.state() instanceof StateRequest.NewestSnapshot newest) {
-            return Optional.of(
-                    chooseNewest(newest.created().map(this::omitNeighbours).orElse(stored.listing())));
-        }
-        if (!(request.state() instanceof Relative state)) {
-            return Optional.of(Choice.of(findInAnyBackup()));
-        }
         return Optional.of(
-                switch (state) {
-                    case UNNAMED -> chooseUnnamed();
-                    case LATEST -> new LatestChoice(stored, request).choose();
-                    case LATEST_OR_EMPTY -> chooseForRebuild();
+                switch (request.state()) {
+                    case Relative.UNNAMED -> chooseUnnamed();
+                    case Relative.LATEST -> new LatestChoice(stored, request).choose();
+                    case Relative.LATEST_OR_EMPTY -> chooseForRebuild();
+                    case StateRequest.NewestSnapshot(var created) ->
+                        chooseNewest(created.map(this::omitNeighbours).orElse(stored.listing()));
+                    case StateRequest.AtRevision _, StateRequest.AtTime _ -> Choice.of(findInAnyBackup());
                 });
     }
 
@@ -129,11 +125,11 @@ public final class RestoreChoice {
     }
 
     private Choice chooseFrom(Snapshot named) {
-        var state = request.state();
-        if (state instanceof StateRequest.AtRevision || state instanceof StateRequest.AtTime) {
-            return Choice.of(findTarget(stored.after(named)));
-        }
-        return state == Relative.LATEST ? chooseLatestFrom(named) : Choice.of(named);
+        return switch (request.state()) {
+            case StateRequest.AtRevision _, StateRequest.AtTime _ -> Choice.of(findTarget(stored.after(named)));
+            case Relative.LATEST -> chooseLatestFrom(named);
+            case Relative _, StateRequest.NewestSnapshot _ -> Choice.of(named);
+        };
     }
 
     /** A backup whose snapshots are gone does not block a cluster that has no data to lose. */
@@ -186,9 +182,12 @@ public final class RestoreChoice {
 
     private Point findTarget(StoredChanges among) {
         var points = new PointChoice(among, request.own(), reader);
-        return request.state() instanceof StateRequest.AtTime at
-                ? points.choose(at.time())
-                : points.choose(((StateRequest.AtRevision) request.state()).revision());
+        return switch (request.state()) {
+            case StateRequest.AtTime(var time) -> points.choose(time);
+            case StateRequest.AtRevision(var revision) -> points.choose(revision);
+            case Relative _, StateRequest.NewestSnapshot _ ->
+                throw new IllegalStateException("neither a time nor a revision: " + request.state());
+        };
     }
 
     /** Without later changes nothing is replayed, so the volume needs no room for a second snapshot. */

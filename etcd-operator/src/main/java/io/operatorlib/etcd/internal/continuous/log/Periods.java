@@ -65,7 +65,7 @@ public final class Periods {
                     if (segment.after() > reached) {
                         runs.add(new ArrayList<>());
                     }
-                    runs.get(runs.size() - 1).add(segment);
+                    runs.getLast().add(segment);
                     reached = Math.max(reached, segment.last());
                 }
             }

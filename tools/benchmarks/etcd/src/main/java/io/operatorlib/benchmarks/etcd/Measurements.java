@@ -228,7 +228,7 @@ public final class Measurements {
     private static void print(List<Duration> times, String what) {
         var sorted = times.stream().sorted().toList();
         System.out.println(what + ": median " + Teller.seconds(sorted.get(sorted.size() / 2)) + " ("
-                + Teller.seconds(sorted.get(0)) + " to " + Teller.seconds(sorted.get(sorted.size() - 1)) + ", "
+                + Teller.seconds(sorted.get(0)) + " to " + Teller.seconds(sorted.getLast()) + ", "
                 + sorted.size() + " runs)");
     }
 }

@@ -89,6 +89,6 @@ final class UpgradeMeasurement {
         return results.stream().mapToLong(Result::lost).sum() + " of "
                 + results.stream().mapToLong(Result::acknowledged).sum() + " writes lost, longest gap: median "
                 + gaps.get(gaps.size() / 2).toMillis() + " ms, maximum "
-                + gaps.get(gaps.size() - 1).toMillis() + " ms, " + results.size() + " runs";
+                + gaps.getLast().toMillis() + " ms, " + results.size() + " runs";
     }
 }

@@ -112,31 +112,35 @@ final class Replay {
     private void append(Segment segment, SegmentSource source) {
         var found = new ArrayList<LogEntry.Hash>();
         source.read(segment, entry -> {
-            if (entry instanceof LogEntry.Hash hash) {
-                found.add(hash);
-            } else if (segment.last() > reached) {
-                add(segment, entry);
+            try {
+                switch (entry) {
+                    case LogEntry.Hash hash -> found.add(hash);
+                    case LogEntry.Lease _, LogEntry.Change _
+                    when segment.last() <= reached -> {} // nothing in it is new
+                    case LogEntry.Lease lease -> add(lease);
+                    case LogEntry.Change change -> add(segment, change);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         });
         reached = segment.last();
         hashes.addAll(found);
     }
 
-    private void add(Segment segment, LogEntry entry) {
-        try {
-            if (entry instanceof LogEntry.Lease lease && reached < point.revision()) {
-                history.add(lease);
-            } else if (entry instanceof LogEntry.Change change
-                    && change.event().getKv().getModRevision() > reached) {
-                history.add(change.event());
-                if (time == null
-                        && segment.from() != null
-                        && change.event().getKv().getModRevision() == point.revision()) {
-                    time = change.seenAt();
-                }
+    private void add(LogEntry.Lease lease) throws IOException {
+        if (reached < point.revision()) {
+            history.add(lease);
+        }
+    }
+
+    private void add(Segment segment, LogEntry.Change change) throws IOException {
+        long revision = change.event().getKv().getModRevision();
+        if (revision > reached) {
+            history.add(change.event());
+            if (time == null && segment.from() != null && revision == point.revision()) {
+                time = change.seenAt();
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -113,14 +113,14 @@ final class StateSearch {
 
     /** Gives a running uploader the time to store a target that has only just passed. */
     private StoredChanges awaitTarget(StoredChanges listed) {
-        if (request.state() instanceof StateRequest.AtRevision at) {
-            return await(listed, segment -> segment.last() >= at.revision(), UNTIL_CHANGE_IS_STORED);
-        }
-        if (request.state() instanceof StateRequest.AtTime at
-                && !at.time().isAfter(Instant.now().plus(UNTIL_CHANGE_IS_STORED))) {
-            return await(listed, segment -> !segment.until().isBefore(at.time()), UNTIL_NEXT_SEGMENT);
-        }
-        return listed;
+        return switch (request.state()) {
+            case StateRequest.AtRevision(var revision) ->
+                await(listed, segment -> segment.last() >= revision, UNTIL_CHANGE_IS_STORED);
+            case StateRequest.AtTime(var time)
+            when !time.isAfter(Instant.now().plus(UNTIL_CHANGE_IS_STORED)) ->
+                await(listed, segment -> !segment.until().isBefore(time), UNTIL_NEXT_SEGMENT);
+            case StateRequest.AtTime _, StateRequest.Relative _, StateRequest.NewestSnapshot _ -> listed;
+        };
     }
 
     /** Waits for the uploader of the named backup if that runs, and otherwise for any. */

@@ -33,20 +33,24 @@ public final class SegmentWriter {
     }
 
     public void write(LogEntry entry) throws IOException {
-        if (entry instanceof LogEntry.Change change) {
-            out.write('C');
-            out.writeLong(change.seenAt().toEpochMilli());
-            out.writeInt(change.event().getSerializedSize());
-            change.event().writeTo(out);
-        } else if (entry instanceof LogEntry.Lease lease) {
-            out.write('L');
-            out.writeLong(lease.id());
-            out.writeLong(lease.ttlSeconds());
-        } else if (entry instanceof LogEntry.Hash hash) {
-            out.write('H');
-            out.writeLong(hash.revision());
-            out.writeLong(hash.compactRevision());
-            out.writeInt(hash.value());
+        switch (entry) {
+            case LogEntry.Change(var seenAt, var event) -> {
+                out.write('C');
+                out.writeLong(seenAt.toEpochMilli());
+                out.writeInt(event.getSerializedSize());
+                event.writeTo(out);
+            }
+            case LogEntry.Lease(var id, var ttlSeconds) -> {
+                out.write('L');
+                out.writeLong(id);
+                out.writeLong(ttlSeconds);
+            }
+            case LogEntry.Hash(var revision, var compactRevision, var value) -> {
+                out.write('H');
+                out.writeLong(revision);
+                out.writeLong(compactRevision);
+                out.writeInt(value);
+            }
         }
     }
 

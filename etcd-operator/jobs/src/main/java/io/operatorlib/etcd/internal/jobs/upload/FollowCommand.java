@@ -183,19 +183,17 @@ public final class FollowCommand {
     }
 
     private Thread start(Uploader.Task task, CountDownLatch end, Runnable last) {
-        var thread = new Thread(
-                () -> {
+        return Thread.ofPlatform()
+                .name("uploader-" + task)
+                .daemon()
+                .uncaughtExceptionHandler((_, thrown) -> crash.compareAndSet(null, thrown))
+                .start(() -> {
                     var pause = Duration.ZERO;
                     while (!Uninterruptibles.awaitUninterruptibly(end, pause)) {
                         pause = uploader.step(task);
                     }
                     last.run();
-                },
-                "uploader-" + task);
-        thread.setDaemon(true);
-        thread.setUncaughtExceptionHandler((_, thrown) -> crash.compareAndSet(null, thrown));
-        thread.start();
-        return thread;
+                });
     }
 
     private void finishWatch() {

@@ -14,7 +14,7 @@ public final class ValueLimits {
 
     /** For a page of the database, which has up to four values. */
     public static int pageBytes() {
-        return (int) Math.max(64 << 20, Math.min(Runtime.getRuntime().maxMemory() / 4, 1 << 30));
+        return Math.clamp(Runtime.getRuntime().maxMemory() / 4, 64 << 20, 1 << 30);
     }
 
     /** For a response of a watch, and so for an event. The least, 32 MiB, holds the deletion of about 400,000 objects of Kubernetes. */

@@ -28,11 +28,8 @@ final class PartUpload implements SnapshotStore.Upload {
     }
 
     private final Parts parts;
-    private final ExecutorService sender = Executors.newSingleThreadExecutor(task -> {
-        var thread = new Thread(task, "snapshot-upload");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService sender = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("snapshot-upload").daemon().factory());
 
     private byte[] filling = new byte[PART];
     private byte[] travelling = new byte[0];

@@ -1,7 +1,6 @@
 package io.operatorlib.etcd.internal.jobs.snapshot.store;
 
 import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.HashMap;
 import java.util.List;
@@ -25,11 +24,7 @@ public final class ReadAhead implements AutoCloseable {
     private final Map<String, Integer> positions = new HashMap<>();
     private final NavigableMap<Integer, Future<Optional<byte[]>>> requests = new TreeMap<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(
-            WINDOW,
-            new ThreadFactoryBuilder()
-                    .setDaemon(true)
-                    .setNameFormat("read-ahead-%d")
-                    .build());
+            WINDOW, Thread.ofPlatform().name("read-ahead-", 0).daemon().factory());
 
     /** @param keys in the order in which the caller will ask for them. It may skip some. */
     public ReadAhead(SnapshotStore store, List<String> keys) {

@@ -155,8 +155,7 @@
                   <!-- both programs wait more than they work -->
                   <jvmFlag>-XX:TieredStopAtLevel=1</jvmFlag>
                   <jvmFlag>-XX:+UseSerialGC</jvmFlag>
-                  <!-- protobuf uses sun.misc.Unsafe, of which a Java of 24 or later complains -->
-                  <jvmFlag>-XX:+IgnoreUnrecognizedVMOptions</jvmFlag>
+                  <!-- protobuf uses sun.misc.Unsafe, of which the JVM would complain -->
                   <jvmFlag>--sun-misc-unsafe-memory-access=allow</jvmFlag>
                 </jvmFlags>
               </container>

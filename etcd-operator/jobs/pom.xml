@@ -405,8 +405,7 @@
                 <workingDirectory>/app</workingDirectory>
                 <entrypoint>
                   <arg>java</arg>
-                  <!-- protobuf uses sun.misc.Unsafe, of which a Java of 24 or later complains -->
-                  <arg>-XX:+IgnoreUnrecognizedVMOptions</arg>
+                  <!-- protobuf uses sun.misc.Unsafe, of which the JVM would complain -->
                   <arg>--sun-misc-unsafe-memory-access=allow</arg>
                   <arg>@operator.args</arg>
                 </entrypoint>

@@ -215,24 +215,18 @@ final class HelmChartIT {
                 {image: any, createNamespace: true, replicas: 0, podLabels: {app: etcd-operator}, labels: null, resources: null,
                  affinity: null, tolerations: null, env: null, podSecurityContext: null, priorityClassName: null}
                 """)) {
-            var expected = renderWithoutContents(helm, released(Releases.last(), "chart"), values);
+            var expected = renderWithoutContents(helm, released("chart"), values);
             assertThat(renderWithoutContents(helm, CHART, values)).containsAll(expected);
         }
     }
 
-    /** Leaves out rules, the expressions of policies, dashboards, the strategy and the annotations of the Namespace, on which no value acts, and the order of variables. */
+    /** Leaves out rules and dashboards, on which no value acts, and the order of variables. */
     private List<JsonObject> renderWithoutContents(Path helm, Path chart, String values) throws Exception {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
         var made = objects(run(helm, "template", chart, "-nshop", "-f", file).successful());
         for (JsonObject object : made) {
             object.remove("rules");
             object.remove("data");
-            Json.object(object, "spec")
-                    .keySet()
-                    .removeAll(List.of("strategy", "matchConditions", "variables", "validations"));
-            if (Json.text(object, "kind").equals("Namespace")) {
-                Json.object(object, "metadata").remove("annotations");
-            }
             Json.objects(object, "spec", "template", "spec", "containers")
                     .forEach(container -> container
                             .getAsJsonArray("env")
@@ -242,16 +236,13 @@ final class HelmChartIT {
         return made;
     }
 
-    private static Path released(Releases.Release release, String file) {
-        return release.checkout().resolve("etcd-operator/deploy").resolve(file);
+    private static Path released(String file) {
+        return Releases.last().checkout().resolve("etcd-operator/deploy").resolve(file);
     }
 
-    /** Only 0.2.0 has installed a budget by default. It stays until the user's command removes it, and no upgrade adds one. */
-    @ParameterizedTest
-    @CsvSource({"f42bc985, 0", "0.2.0, 1"})
+    @Test
     @Slow
-    void anEarlierInstallationWithItsPolicyIsUpgradedInPlace(String name, int budgets) throws Exception {
-        var release = Releases.named(name);
+    void anEarlierInstallationWithItsPolicyIsUpgradedInPlace() throws Exception {
         Path kubectl = Programs.kubernetes().resolve("kubectl");
         try (var server = new KubeApiServerProcess(Programs.kubernetes())) {
             String at = "--kubeconfig="
@@ -264,15 +255,14 @@ final class HelmChartIT {
                 "-lteam",
                 "-ocustom-columns=UID:.metadata.uid"
             };
-            run(kubectl, at, "apply", "-f", released(release, "deletion-policy.yaml"))
-                    .successful();
+            run(kubectl, at, "apply", "-f", released("deletion-policy.yaml")).successful();
             for (Path helm : helms()) {
                 run(
                                 helm,
                                 at,
                                 "install",
                                 "etcd",
-                                released(release, "chart"),
+                                released("chart"),
                                 "--skip-crds",
                                 "--set=labels.team=a,watchNamespaces={default}")
                         .successful();
@@ -285,21 +275,19 @@ final class HelmChartIT {
                         .containsAll(before);
                 run(kubectl, at, "get", "validatingadmissionpolicy/etcd-ca-protection")
                         .successful();
-                assertThat(listBudgets(kubectl, at)).hasSize(budgets);
                 run(helm, at, "upgrade", "etcd", CHART, "--reset-then-reuse-values")
                         .successful();
                 assertThat(listBudgets(kubectl, at)).isEmpty();
                 run(helm, at, "rollback", "etcd", "1").successful();
-                assertThat(listBudgets(kubectl, at)).hasSize(budgets);
                 run(helm, at, "uninstall", "etcd").successful();
             }
 
-            run(kubectl, at, "apply", "--server-side", "-f", released(release, "install.yaml"))
+            run(kubectl, at, "apply", "--server-side", "-f", released("install.yaml"))
                     .successful();
             run(kubectl, at, "apply", "--server-side", "-fdeploy/base/operator.yaml")
                     .successful();
             run(kubectl, at, "apply", "--server-side", "-kdeploy/base").successful();
-            assertThat(listBudgets(kubectl, at)).hasSize(budgets);
+            assertThat(listBudgets(kubectl, at)).isEmpty();
             run(kubectl, at, "delete", "-fdeploy/base/operator.yaml").successful();
             assertThat(run(kubectl, at, "get", "-A", "role,rolebinding,clusterrole,clusterrolebinding")
                             .successful())

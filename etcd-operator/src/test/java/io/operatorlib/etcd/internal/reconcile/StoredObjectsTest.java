@@ -6,6 +6,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Secret;
+import io.operatorlib.Condition;
 import io.operatorlib.Controller;
 import io.operatorlib.ExternalState;
 import io.operatorlib.Observed;
@@ -39,6 +40,7 @@ import io.operatorlib.testing.apiserver.Caller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,6 +74,11 @@ final class StoredObjectsTest {
 
     private static final String RESTORED_BY_0_6 = "0.6.0/restored.yaml.gz";
     private static final String CLAIM_DELETED = "0.6.0/claim-deleted.yaml.gz";
+
+    private static final String RESTORED_BY_0_7 = "0.7.0/restored.yaml.gz";
+    private static final String PLAIN_WITHOUT_PODS = "0.7.0/plain.yaml.gz";
+    private static final String WITH_DEFAULTS = "0.7.0/default.yaml.gz";
+    private static final String LEFT_AFTER_DELETION = "0.7.0/default-deleted.yaml.gz";
 
     private final JetcdEtcd unusedEtcd = new JetcdEtcd();
     private final Controller<ClusterSpec, ClusterStatus> clusters = Controllers.clusters(unusedEtcd, IMAGE);
@@ -204,7 +211,11 @@ final class StoredObjectsTest {
                 RESTORED_WITHOUT_PODS,
                 MIGRATED_WITHOUT_PODS,
                 RESTORED_BY_0_6,
-                CLAIM_DELETED);
+                CLAIM_DELETED,
+                RESTORED_BY_0_7,
+                PLAIN_WITHOUT_PODS,
+                WITH_DEFAULTS,
+                LEFT_AFTER_DELETION);
     }
 
     @ParameterizedTest
@@ -225,7 +236,7 @@ final class StoredObjectsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.5.0/upgraded.yaml.gz", "0.6.0/upgraded.yaml.gz"})
+    @ValueSource(strings = {"0.5.0/upgraded.yaml.gz", "0.6.0/upgraded.yaml.gz", "0.7.0/upgraded.yaml.gz"})
     void theSelectorOfTheScaleSubresourceStaysTheSame(String file) throws IOException {
         var stored = new StoredObjects(file).withCertificates();
         JsonObject cluster = stored.find("EtcdCluster", "db").orElseThrow();
@@ -236,6 +247,62 @@ final class StoredObjectsTest {
                 ClusterReconciler.plan(seen, IMAGE.in(seen)).status());
 
         assertThat(Json.text(Codec.SHARED.encode(status), "selector")).isEqualTo(selector);
+    }
+
+    @Test
+    void aPlainClusterFromBeforeTheSafeDefaultsIsToldWhatItsSpecOmits() throws IOException {
+        var stored = new StoredObjects("7fe6d63/objects.yaml.gz");
+
+        assertThat(stored.ofKind("EtcdCluster"))
+                .map(cluster -> findCondition(stored, cluster, "SettingsSafe").reason())
+                .containsOnly("WeaknessNotStated");
+    }
+
+    @Test
+    void aClusterWhoseManifestOmitsTlsAndStorageIsTakenOverWithoutARestart() throws IOException {
+        var stored = new StoredObjects(WITH_DEFAULTS).withCertificates();
+        // two of its pods were not ready when the file was saved
+        stored.ofKind("Pod").stream()
+                .flatMap(pod -> Json.objects(pod, "status", "conditions").stream())
+                .forEach(condition -> condition.addProperty("status", "True"));
+
+        assertTakenOverWithoutARestart(stored);
+    }
+
+    @Test
+    void theSameManifestTakesBackWhatIsLeftOfAClusterWithTheDefaults() throws IOException {
+        var stored = new StoredObjects(LEFT_AFTER_DELETION).withCertificates();
+        JsonObject cluster = Json.parse("""
+                {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdCluster,
+                 metadata: {name: db, namespace: kept9, uid: again, generation: 1, creationTimestamp: '%s'},
+                 spec: {size: 3, version: '3.6.16', repository: 'localhost/etcd'}}""".formatted(stored.now));
+
+        var adoption = planAnHourLater(stored, cluster);
+        assertThat(adoption)
+                .map(step -> ((Planned.Patch) step).name())
+                .containsExactlyInAnyOrder("db-ca", "db-client", "db-pdkct", "db-qqbf4", "db-vfl49");
+        adoption.forEach(step -> stored.patch((Planned.Patch) step));
+
+        assertThat(planAnHourLater(stored, cluster))
+                .map(step -> Codec.SHARED.encode(((Planned.Create) step).object()))
+                .satisfiesExactly(
+                        record -> {
+                            assertThat(Json.text(record, "data", "clusterId")).isEqualTo("ae79e6472df0bd53");
+                            assertThat(Json.text(record, "data", "template"))
+                                    .contains(
+                                            "\"clients\":\"Required\"",
+                                            "\"size\":\"8Gi\"",
+                                            "\"autoCompactionRetention\":\"1h\"");
+                        },
+                        spare ->
+                                assertThat(Json.text(spare, "metadata", "name")).isEqualTo("db-ca-spare"));
+    }
+
+    /** By then the operator no longer waits for further objects of a deleted cluster. */
+    private List<Planned> planAnHourLater(StoredObjects stored, JsonObject cluster) {
+        var seen = stored.observe(clusters, cluster).now(stored.now.plus(Duration.ofHours(1)));
+        ValueInternals.declarationsOf(clusters).polls().forEach(polled -> leavePending(seen, polled.type()));
+        return changes(clusters, seen.build());
     }
 
     private void assertTakenOverWithoutARestart(StoredObjects stored) {
@@ -249,6 +316,10 @@ final class StoredObjectsTest {
                 for (Planned step : changes(clusters, stored.observeServing(clusters, cluster))) {
                     if (step instanceof Planned.Create create && create.object() instanceof V1Secret secret) {
                         assertThat(secret.getMetadata().getName()).matches(".*-(tls-copies|ca-spare)");
+                        assertThat(secret.getMetadata().getLabels())
+                                .as("a release that would not renew it has to delete it after a rollback")
+                                .containsEntry(
+                                        Labels.MEMBER, secret.getMetadata().getName());
                         stored.create(secret);
                         continue;
                     }
@@ -294,12 +365,18 @@ final class StoredObjectsTest {
     }
 
     private String readiness(StoredObjects stored, JsonObject cluster) {
-        var seen = stored.observeServing(clusters, cluster);
-        return ClusterReconciler.plan(seen, IMAGE.in(seen)).conditions().stream()
-                .filter(condition -> condition.type().equals("Ready"))
+        return findCondition(stored, cluster, "Ready").message();
+    }
+
+    private Condition findCondition(StoredObjects stored, JsonObject cluster, String type) {
+        return ValueInternals.declarationsOf(clusters)
+                .reconciler()
+                .reconcile(stored.observeServing(clusters, cluster))
+                .conditions()
+                .stream()
+                .filter(condition -> condition.type().equals(type))
                 .findFirst()
-                .orElseThrow()
-                .message();
+                .orElseThrow();
     }
 
     /** The steps of a plan without its applies, which every plan repeats. */
@@ -318,7 +395,8 @@ final class StoredObjectsTest {
                 "f42bc985/restored-and-undone.yaml.gz",
                 WITHOUT_SECRETS,
                 RESTORED_WITHOUT_PODS,
-                RESTORED_BY_0_6
+                RESTORED_BY_0_6,
+                RESTORED_BY_0_7
             })
     void finishedRestoresKeepTheirResultsAndAreNotRepeated(String file) throws IOException {
         assertRestoresAreFinished(new StoredObjects(file).withCertificates());
@@ -409,10 +487,11 @@ final class StoredObjectsTest {
         assertUploaderAndScheduleAreKept(stored, "localhost/etcd-operator:0.2.0-SNAPSHOT");
     }
 
-    @Test
-    void aContinuousBackupOfAClusterWithSignedTokensKeepsItsUploaderAndItsSchedule() throws IOException {
-        var stored = new StoredObjects("0.6.0/upgraded.yaml.gz");
-        assertUploaderAndScheduleAreKept(stored, "localhost/etcd-operator:0.6.0");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.6.0", "0.7.0"})
+    void aContinuousBackupOfAClusterWithSignedTokensKeepsItsUploaderAndItsSchedule(String release) throws IOException {
+        var stored = new StoredObjects(release + "/upgraded.yaml.gz");
+        assertUploaderAndScheduleAreKept(stored, "localhost/etcd-operator:" + release);
     }
 
     private static void assertUploaderAndScheduleAreKept(StoredObjects stored, String imageName) {
@@ -425,6 +504,16 @@ final class StoredObjectsTest {
                 ValueInternals.declarationsOf(backups).reconciler().reconcile(seen.build()));
 
         assertThat(steps).noneMatch(step -> step instanceof Planned.Delete);
+        assertThat(steps)
+                .as("it keeps a release that cannot encrypt from changing the CronJob after a rollback")
+                .anySatisfy(step -> assertThat(step).isInstanceOfSatisfying(Planned.Apply.class, apply -> {
+                    JsonElement applied = Codec.SHARED.encode(apply.object());
+                    JsonObject guard =
+                            stored.find("ConfigMap", "nightly-backup").orElseThrow();
+                    assertThat(Json.text(applied, "metadata", "name")).isEqualTo("nightly-backup");
+                    assertThat(Json.flag(applied, "immutable")).isTrue();
+                    assertThat(Json.at(applied, "data")).isEqualTo(guard.get("data"));
+                }));
         for (String kind : List.of("Deployment", "CronJob")) {
             JsonElement applied = steps.stream()
                     .flatMap(step -> step instanceof Planned.Apply apply ? Stream.of(apply.object()) : Stream.empty())

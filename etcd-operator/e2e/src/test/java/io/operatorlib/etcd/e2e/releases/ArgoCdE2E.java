@@ -19,7 +19,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.Checkout;
 import testsupport.Loopback;
 import testsupport.Programs;
-import testsupport.Releases;
 import testsupport.Slow;
 
 /**
@@ -89,10 +88,8 @@ class ArgoCdE2E {
             cluster.startGarbageCollector();
             try (var argo = new ArgoCd(cluster, today)) {
                 argo.start();
-                String manifest = "etcd-operator/deploy/install.yaml";
-                argo.write(
-                        "operator/install.yaml",
-                        Files.readString(Releases.named("0.6.0").checkout().resolve(manifest)));
+                // up to 0.6.0, the manifest had the CRDs
+                argo.run("mkdir operator; cp etcd-operator/deploy/{install.yaml,chart/crds/*.yaml} operator");
                 argo.commit();
                 argo.create("operator", "etcd-operator", "path: operator");
                 argo.await(
@@ -107,7 +104,7 @@ class ArgoCdE2E {
                 String before = argo.run(describe);
                 assertThat(before).contains("EtcdCluster ");
 
-                argo.run("cp " + manifest + " operator");
+                argo.run("rm operator/etcd{clusters,backups,restores}.yaml");
                 argo.commit();
                 String commit = argo.run("git rev-parse HEAD").strip();
                 argo.await("the new manifest is synced", () -> {

@@ -132,11 +132,11 @@ class InterruptedOperationsE2E {
             this.release = release;
             this.name = name;
             this.size = size;
-            // both releases read this spec in the same way, and admit a writer in plain text
-            create("EtcdCluster", """
-                    {size: %d, version: %s, tls: {clients: Optional}, storage: {persistent: {size: 1Gi, retention: Delete}},
-                       options: {autoCompactionMode: periodic, autoCompactionRetention: '0'}}""".formatted(
-                            size, BuildOutput.programs().etcds().lastKey()));
+            // the test's writers use plain text
+            create(
+                    "EtcdCluster",
+                    "{size: %d, version: %s, tls: {clients: Optional}, storage: {persistent: {size: 1Gi, retention: Delete}}}"
+                            .formatted(size, BuildOutput.programs().etcds().lastKey()));
         }
 
         private void create(String kind, String spec) throws Exception {

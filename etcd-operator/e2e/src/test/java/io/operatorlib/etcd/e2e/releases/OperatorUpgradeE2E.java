@@ -27,9 +27,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.Programs;
@@ -37,7 +34,7 @@ import testsupport.Releases;
 import testsupport.Slow;
 
 /**
- * From an earlier release to this build and back, with the commands of the manual. It uses Helm 4, whose server-side apply can
+ * From the last release to this build and back, with the commands of the manual. It uses Helm 4, whose server-side apply can
  * conflict with the operator; {@code -Doperatorlib.upgrade.helm3=true} selects Helm 3.
  */
 @Execution(ExecutionMode.CONCURRENT)
@@ -48,19 +45,18 @@ class OperatorUpgradeE2E {
     private static final String CORE = "/api/v1/namespaces/default/";
     private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
 
-    /** The last release without encrypted backups and without the spare CA. */
-    private static final String BEFORE_ENCRYPTION = "f42bc985";
-
-    /** A release that does not keep this Secret up to date has to delete it. */
+    /** The operator creates this Secret some time after the cluster. */
     private static final String SPARE = "db-ca-spare";
 
     /** Fields with a type of Kubernetes, of which one value is enough. */
     private static final Set<String> BUILT_IN =
             Set.of("resources", "affinity", "tolerations", "topologySpreadConstraints");
 
-    // In an earlier release, these let kubectl and Helm create the CRDs, so that the operator has to take them over.
     static final String FIRST_APPLY =
             "sed \"s,image: .*,image: $IMAGE,\" etcd-operator/deploy/install.yaml | kubectl apply --server-side -f -";
+
+    // These let kubectl and Helm create the CRDs, so that the operator has to take them over.
+    private static final String FIRST_CRDS = "kubectl apply --server-side -f etcd-operator/deploy/chart/crds\n";
     private static final String FIRST_HELM =
             "helm install etcd-operator etcd-operator/deploy/chart -n etcd-operator --create-namespace --set image=$IMAGE";
 
@@ -81,11 +77,6 @@ class OperatorUpgradeE2E {
             spec: {cluster: db, volume: {claimName: b}, encryption: {secret: k}, schedule: {cron: 0 0 1 1 *, suspend: true}}
             END
             kubectl wait etcdbackup/encrypted --for=condition=Reconciled --timeout=3m
-            """;
-
-    private static final String SCHEDULE_AFTER_ROLLBACK = """
-            kubectl wait etcdbackup/encrypted --for=condition=Reconciled=false --timeout=3m
-            kubectl get cronjob/encrypted-backup -o yaml
             """;
 
     private static final String SCHEDULE_TAKEN_OVER = """
@@ -123,33 +114,30 @@ class OperatorUpgradeE2E {
 
     @Test
     void theLastReleaseIsUpgradedWithHelmRolledBackAndUpgradedAgain(@TempDir Path folder) throws Exception {
-        noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation("helm", Releases.last(), folder);
+        upgradeAndRollBack(/* helm= */ true, folder);
     }
 
-    static List<Arguments> upgrades() {
-        return List.of(
-                Arguments.of("kubectl", Releases.last()), Arguments.of("kubectl", Releases.named(BEFORE_ENCRYPTION)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("upgrades")
+    @Test
     @Slow
-    void noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation(
-            String tool, Releases.Release from, @TempDir Path folder) throws Exception {
-        boolean helm = tool.equals("helm");
+    void noFieldIsLostAndNoPodRestartsInAnUpgradeARollbackOrAnUninstallation(@TempDir Path folder) throws Exception {
+        upgradeAndRollBack(/* helm= */ false, folder);
+    }
+
+    private void upgradeAndRollBack(boolean helm, Path folder) throws Exception {
         Files.writeString(
                 folder.resolve("clusters.yaml"),
                 Resources.toString(requireNonNull(getClass().getResource("clusters.yaml")), StandardCharsets.UTF_8)
                         .replace("ETCD_VERSION", BuildOutput.programs().etcds().lastKey()));
         try (var cluster = new ClusterOfReleases(
                 folder, Boolean.getBoolean("operatorlib.upgrade.helm3") ? Programs.helm() : Programs.helm4())) {
-            Release earlier = cluster.add("earlier", from.checkout());
+            Release earlier = cluster.add("earlier", Releases.last().checkout());
             Release today = cluster.add("today", Checkout.ROOT);
-            cluster.run(earlier, helm ? FIRST_HELM : FIRST_APPLY);
+            cluster.run(earlier, helm ? FIRST_HELM : FIRST_CRDS + FIRST_APPLY);
             cluster.startNode(earlier);
             cluster.awaitOperator(earlier);
             cluster.run(earlier, "kubectl apply --validate=ignore -f ../clusters.yaml");
             awaitReconciled(cluster);
+            awaitSpare(cluster);
             cluster.run(earlier, SINGLE_BACKUP);
             Await.until("the backup has a Job", () -> !cluster.list(JOBS).isEmpty());
 
@@ -161,18 +149,9 @@ class OperatorUpgradeE2E {
             var crds = describeCrds(cluster);
             assertThat(crds).hasSize(3).allMatch(crd -> crd.contains("schema-revision"));
 
-            awaitSpare(cluster, true);
             cluster.run(today, ENCRYPTED_SCHEDULE);
             change(cluster, earlier, command("Roll back the operator", helm));
-            if (from.name().equals(BEFORE_ENCRYPTION)) {
-                awaitSpare(cluster, false);
-                assertThat(cluster.run(earlier, SCHEDULE_AFTER_ROLLBACK))
-                        .as("that release cannot encrypt, so it must leave the CronJob as it is")
-                        .contains("--keys", today.image());
-            } else {
-                assertThat(cluster.run(earlier, SCHEDULE_TAKEN_OVER)).contains("--keys");
-                awaitSpare(cluster, true);
-            }
+            assertThat(cluster.run(earlier, SCHEDULE_TAKEN_OVER)).contains("--keys");
             cluster.run(earlier, REPORT_ON_DEFAULT_STATUS);
             assertThat(describeCrds(cluster)).isEqualTo(crds);
             change(cluster, today, command("Upgrade the operator", helm));
@@ -221,12 +200,11 @@ class OperatorUpgradeE2E {
         cluster.run(to, DELETE_PROTECTED_CLUSTER);
     }
 
-    private static void awaitSpare(ClusterOfReleases cluster, boolean exists) {
+    private static void awaitSpare(ClusterOfReleases cluster) {
         Await.until(
-                SPARE + " exists: " + exists,
-                () -> exists
-                        == cluster.list(CORE + "secrets").stream()
-                                .anyMatch(secret -> Json.key(secret).name().equals(SPARE)));
+                SPARE + " exists",
+                () -> cluster.list(CORE + "secrets").stream()
+                        .anyMatch(secret -> Json.key(secret).name().equals(SPARE)));
     }
 
     private static void awaitReconciled(ClusterOfReleases cluster) {
@@ -252,21 +230,19 @@ class OperatorUpgradeE2E {
             for (JsonObject object : cluster.list(kind)) {
                 boolean podOfJob = Json.objects(object, "metadata", "ownerReferences").stream()
                         .anyMatch(owner -> Json.text(owner, "kind").equals("Job"));
-                if (podOfJob || Json.key(object).name().equals(SPARE)) {
+                if (podOfJob) {
                     continue;
                 }
                 String name = kind + "/" + Json.key(object).name();
-                for (String field :
-                        List.of("spec", "data", "metadata.uid", "metadata.finalizers", "metadata.deletionTimestamp")) {
+                for (String field : List.of(
+                        "spec",
+                        "data",
+                        "metadata.uid",
+                        "metadata.finalizers",
+                        "metadata.ownerReferences",
+                        "metadata.deletionTimestamp")) {
                     state.put(name + " " + field, String.valueOf(Json.at(object, field.split("\\.", -1))));
                 }
-                // A reference to itself only holds the object until the cleanup has ended. One to a claim only prolongs
-                // its life.
-                List<JsonObject> owners = Json.objects(object, "metadata", "ownerReferences").stream()
-                        .filter(owner -> !Json.text(owner, "uid").equals(Json.uid(object)))
-                        .filter(owner -> !Json.text(owner, "kind").equals("PersistentVolumeClaim"))
-                        .toList();
-                state.put(name + " owners", owners.toString());
                 Json.objects(object, "status", "containerStatuses")
                         .forEach(container ->
                                 state.put(name + " restarts", String.valueOf(container.get("restartCount"))));

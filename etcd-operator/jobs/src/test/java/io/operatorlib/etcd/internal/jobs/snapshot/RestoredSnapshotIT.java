@@ -235,7 +235,11 @@ final class RestoredSnapshotIT {
         "0.6.0, fmt8/db, 2027-01-05T11:56:43Z, 1422, 1648, 100, b457af47be8811fe",
         "0.6.0, fmt8/db, 2027-01-05T11:57:16Z, 1423, 1548, 0, dab5f29c6c033203",
         "0.6.0, fmt8/db, 1424, 1424, 1568, 0, 140432e8cd30eae7",
-        "0.6.0, fmt8/db, latest, 1596258520900, 1648, 100, b457af47be8811fe"
+        "0.6.0, fmt8/db, latest, 1596258520900, 1648, 100, b457af47be8811fe",
+        "0.7.0, fmt9/db, 2027-01-10T07:53:45Z, 1288, 1514, 100, 46eca331bc6f135c",
+        "0.7.0, fmt9/db, 2027-01-10T07:54:01Z, 1289, 1414, 0, 645d834ed0aa7537",
+        "0.7.0, fmt9/db, 1290, 1290, 1434, 0, a803a8c7894a21dc",
+        "0.7.0, fmt9/db, latest, 1617112999150, 1514, 100, 46eca331bc6f135c"
     })
     void aContinuousBackupOfAnEarlierReleaseIsReplayedWithItsKeysAndUsers(
             String release,

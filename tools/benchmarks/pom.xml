@@ -13,9 +13,6 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- a main class of this module; README.md and docs/project/benchmarks.md list them -->
-    <benchmark>HeapPerPod</benchmark>
-    <options>-XX:+UseSerialGC -Xmx512m</options>
   </properties>
 
   <dependencies>
@@ -26,21 +23,6 @@
     <dependency>
       <groupId>io.operatorlib</groupId>
       <artifactId>operator-lib-testing</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.operatorlib</groupId>
-      <artifactId>crash-test</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.javaoperatorsdk</groupId>
-      <artifactId>operator-framework-core</artifactId>
-      <version>${josdk.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.operatorlib</groupId>
@@ -55,37 +37,4 @@
       <artifactId>jspecify</artifactId>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- Every build compiles the benchmarks; only this profile runs one. -->
-    <profile>
-      <id>benchmarks</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>run</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-              </execution>
-            </executions>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-Doptions=${options}</argument>
-                <argument>-cp</argument>
-                <classpath/>
-                <argument>io.operatorlib.benchmarks.${benchmark}</argument>
-              </arguments>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import testsupport.Command;
 
-/** One of the operators, in a JVM of its own. */
+/** The measured operator, in a JVM of its own. */
 final class OperatorProcess implements AutoCloseable {
     private static final long TICKS_A_SECOND = 100; // of Linux' /proc, on all its platforms
     private static final int USER_TIME = 11; // fields of /proc/PID/stat after the program's name
@@ -69,10 +69,6 @@ final class OperatorProcess implements AutoCloseable {
 
     long peakMegabytes() throws IOException {
         return status("VmHWM:") / 1024;
-    }
-
-    long threads() throws IOException {
-        return status("Threads:");
     }
 
     private long status(String name) throws IOException {

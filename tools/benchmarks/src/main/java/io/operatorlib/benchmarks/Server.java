@@ -1,12 +1,10 @@
 package io.operatorlib.benchmarks;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.operatorlib.internal.RealScheduler;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.ApiServer;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.internal.http.ApiServerHttps;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -17,7 +15,6 @@ final class Server implements AutoCloseable {
     private final ApiServer core;
     private final ApiServerHttps https;
     private final AtomicLong writes = new AtomicLong();
-    private volatile Duration delay = Duration.ZERO;
 
     Server() {
         var scheduler = new RealScheduler();
@@ -26,20 +23,12 @@ final class Server implements AutoCloseable {
         core.observe(request -> {
             if (WRITING.contains(request.verb()) && ofOperator(request.resource(), request.subresource())) {
                 writes.incrementAndGet();
-                if (request.resource().equals("configmaps")) {
-                    Uninterruptibles.sleepUninterruptibly(delay);
-                }
             }
         });
     }
 
     private static boolean ofOperator(String resource, String subresource) {
         return resource.equals("configmaps") || (resource.equals("pages") && subresource.equals("status"));
-    }
-
-    /** From now on, the reply to each write of a ConfigMap comes so much later. */
-    void delayConfigMaps(Duration time) {
-        delay = time;
     }
 
     KubeApi api() {

@@ -2,7 +2,7 @@ package io.operatorlib.benchmarks;
 
 import java.util.List;
 
-/** The settings of the measured operators. */
+/** The settings of the measured operator. */
 final class Work {
     static final int WORKERS = 8;
     static final String GROUP = "bench.operatorlib.io";

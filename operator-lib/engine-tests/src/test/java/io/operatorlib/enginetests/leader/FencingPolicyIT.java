@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import testsupport.Await;
 import testsupport.Programs;
 
-/** A fencing policy on a real kube-apiserver. The benchmark {@code FenceLag} measures how soon it takes effect. */
+/** A fencing policy on a real kube-apiserver. */
 class FencingPolicyIT {
     private static final String LEASE = "/apis/coordination.k8s.io/v1/namespaces/default/leases/writer";
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";

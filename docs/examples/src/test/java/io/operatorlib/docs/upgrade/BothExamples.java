@@ -1,6 +1,6 @@
 package io.operatorlib.docs.upgrade;
 
-import com.example.portal.PortalForUpgrade;
+import com.example.valkey.ValkeyForUpgrade;
 import com.example.wiki.WikiForUpgrade;
 import io.operatorlib.KubeApis;
 import io.operatorlib.Operator;
@@ -10,12 +10,12 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs the operators of the Portal and the wiki, until its input ends. Arguments: a kubeconfig, and the webhook's URL. */
+/** Runs the operators for Valkey and the wiki, until its input ends. The argument is a kubeconfig. */
 public final class BothExamples {
     private BothExamples() {}
 
     public static void main(String[] args) throws IOException {
-        for (Operator operator : List.of(PortalForUpgrade.operator(args[1]), WikiForUpgrade.operator())) {
+        for (Operator operator : List.of(ValkeyForUpgrade.operator(), WikiForUpgrade.operator())) {
             var _ = operator.withoutHttpServer()
                     .serve(OperatorEnvironment.of(KubeApis.fromKubeconfig(Path.of(args[0]))));
         }

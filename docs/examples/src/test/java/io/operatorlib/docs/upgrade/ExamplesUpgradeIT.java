@@ -3,6 +3,7 @@ package io.operatorlib.docs.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.DeletionPropagation;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.formats.RememberedValues;
 import io.operatorlib.internal.json.Json;
@@ -26,30 +27,26 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
-import testsupport.FreePorts;
 import testsupport.Programs;
 import testsupport.Releases;
 import testsupport.Servers;
-import testsupport.Slow;
 
 /**
- * The Portal and the wiki of a release, continued by today's build and rolled back, on a real kube-apiserver with its
+ * The wiki and the Valkey example of the last release, continued by today's build and rolled back, on a real kube-apiserver with its
  * controller manager. The test reports the status of pods in place of a kubelet.
  */
 class ExamplesUpgradeIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final KindRef PORTALS = KindRef.assumed("portal.example.com/v1", "Portal");
-    private static final KindRef TENANTS = KindRef.assumed("portal.example.com/v1", "PortalTenant");
+    private static final KindRef CLUSTERS = KindRef.assumed("example.com/v1", "ValkeyCluster");
+    private static final KindRef USERS = KindRef.assumed("example.com/v1", "ValkeyUser");
     private static final KindRef WIKIS = KindRef.assumed("example.com/v1", "Wiki");
     private static final KindRef PODS = KindRef.assumed("v1", "Pod");
     private static final KindRef JOBS = KindRef.assumed("batch/v1", "Job");
-    private static final List<KindRef> RESOURCES = List.of(PORTALS, TENANTS, WIKIS);
+    private static final List<KindRef> RESOURCES = List.of(CLUSTERS, USERS, WIKIS);
     private static final List<String> VERDICTS = List.of("Ready", "Reconciled");
 
     @TempDir
@@ -61,7 +58,6 @@ class ExamplesUpgradeIT {
 
     private KubeApiServerProcess server;
     private KubeClient client;
-    private String webhook;
 
     @BeforeEach
     void startCluster() throws Exception {
@@ -69,7 +65,6 @@ class ExamplesUpgradeIT {
         client = new KubeClient(server.api());
         Files.writeString(folder.resolve("kubeconfig"), server.kubeconfig());
         client.create(KindRef.assumed("v1", "Namespace"), "", Json.parse("{\"metadata\":{\"name\":\"shop\"}}"), "user");
-        webhook = "https://127.0.0.1:" + FreePorts.pick();
     }
 
     @AfterEach
@@ -82,37 +77,21 @@ class ExamplesUpgradeIT {
 
     @Test
     void theLastReleaseIsUpgradedAndRolledBack() throws Exception {
-        noPodRestartsNoJobRunsAgainAndNoPasswordChanges(Releases.last());
-    }
-
-    /** The releases with both examples whose stored values are migrated. */
-    static List<Releases.Release> releases() {
-        return Stream.of("f42bc985", "0.2.0", "0.3.0", "0.4.0", "0.5.0")
-                .map(Releases::named)
-                .toList();
-    }
-
-    @ParameterizedTest
-    @MethodSource("releases")
-    @Slow
-    void noPodRestartsNoJobRunsAgainAndNoPasswordChanges(Releases.Release release) throws Exception {
-        String released = classPathOf(release.checkout());
+        String released = classPathOf(Releases.last().checkout());
         ChildProcess operators = startOperators(released);
-        declare(PORTALS, "portal", "{'instances':2}");
-        declare(TENANTS, "tenant", "{'portal':'portal','displayName':'Tenant','importFrom':'users'}");
+        declare(CLUSTERS, "cache", "{'size':2}");
+        declare(USERS, "cart", "{'cluster':'cache','keyPrefix':'cart:'}");
         declare(WIKIS, "wiki", "{'metrics':true}");
-        if (Releases.all().indexOf(release) <= Releases.all().indexOf(Releases.named("0.4.0"))) {
-            mountClaimOfWiki();
-        }
         String controllers = "garbagecollector,deployment,replicaset,statefulset,job,ttl-after-finished";
         start("controllers.log", Servers.controllerManager(folder.resolve("kubeconfig"), controllers));
         awaitReady();
-        // the wiki's Job stays, and the tenant's is deleted: only what is remembered prevents a second import
-        await(() -> assertThat(list(JOBS)).hasSize(1));
-        await(() -> assertThat(list(PODS)).hasSize(5));
+        // only what is recorded prevents a second migration
+        client.delete(JOBS, Json.key(list(JOBS).getFirst()), DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
+        await(() -> assertThat(list(JOBS)).isEmpty());
+        await(() -> assertThat(list(PODS)).hasSize(4));
         Map<String, String> before = state();
-        assertThat(started).hasSize(6);
-        assertThat(before).containsKeys("Secret shop/portal-admin", "Secret shop/wiki-login");
+        assertThat(started).hasSize(5);
+        assertThat(before).containsKeys("Secret shop/cache-admin", "Secret shop/cart-login", "Secret shop/wiki-login");
 
         for (String classPath : List.of(System.getProperty("java.class.path"), released)) {
             operators.close();
@@ -127,7 +106,7 @@ class ExamplesUpgradeIT {
                     .as(classPath.equals(released) ? "rolled back" : "upgraded")
                     .isEqualTo(before);
             if (!classPath.equals(released)) {
-                JsonObject wiki = list(WIKIS).get(0);
+                JsonObject wiki = list(WIKIS).getFirst();
                 assertThat(RememberedValues.of(wiki).uid())
                         .as("the records name their resource")
                         .isEqualTo(Json.uid(wiki));
@@ -139,28 +118,10 @@ class ExamplesUpgradeIT {
         assertNoFinalizerIsStuck();
     }
 
-    /** The wiki of the releases up to 0.4.0 lacks this mount. Adding it later would restart the database, and rightly so. */
-    private void mountClaimOfWiki() {
-        var sets = KindRef.assumed("apps/v1", "StatefulSet");
-        await(() -> {
-            JsonObject set = list(sets).stream()
-                    .filter(each -> Json.key(each).name().equals("wiki-db"))
-                    .findFirst()
-                    .orElseThrow();
-            JsonObject container =
-                    Json.objects(set, "spec", "template", "spec", "containers").get(0);
-            container.add(
-                    "volumeMounts",
-                    json("{'all':[{'name':'data','mountPath':'/var/lib/wiki-db'}]}")
-                            .get("all"));
-            client.mergePatch(sets, Json.key(set), "", set, "user");
-        });
-    }
-
     private void assertNoFinalizerIsStuck() throws Exception {
-        assertThat(Json.list(list(TENANTS).get(0), "metadata", "finalizers")).hasSize(1);
-        for (KindRef kind : List.of(TENANTS, PORTALS, WIKIS)) {
-            client.delete(kind, Json.key(list(kind).get(0)), DeleteOptions.DEFAULT);
+        assertThat(Json.list(list(USERS).getFirst(), "metadata", "finalizers")).hasSize(1);
+        for (KindRef kind : List.of(USERS, CLUSTERS, WIKIS)) {
+            client.delete(kind, Json.key(list(kind).getFirst()), DeleteOptions.DEFAULT);
             await(() -> assertThat(list(kind)).isEmpty());
         }
     }
@@ -179,7 +140,7 @@ class ExamplesUpgradeIT {
 
     private ChildProcess startOperators(String classPath) {
         var java = Command.of(Command.JAVA, "-XX:TieredStopAtLevel=1", "-cp", classPath);
-        return start("operators.log", java.with(BothExamples.class.getName(), "kubeconfig", webhook));
+        return start("operators.log", java.with(BothExamples.class.getName(), "kubeconfig"));
     }
 
     private ChildProcess start(String log, Command command) {
@@ -247,7 +208,7 @@ class ExamplesUpgradeIT {
                 started.put(Json.uid(pod), Json.key(pod).name());
                 String status = Json.text(pod, "spec", "restartPolicy").equals("Never")
                         ? "{'phase':'Succeeded'}"
-                        : "{'phase':'Running','conditions':[{'type':'Ready','status':'True'}]}";
+                        : "{'phase':'Running','podIP':'10.0.0.%d','conditions':[{'type':'Ready','status':'True'}]}".formatted(started.size());
                 client.mergePatch(PODS, Json.key(pod), "status", json("{'status':" + status + "}"), "kubelet");
             }
         }

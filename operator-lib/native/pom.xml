@@ -15,7 +15,7 @@
     <module.name>io.operatorlib.nativeimage</module.name>
   </properties>
 
-  <!-- The tests are in the module docs, because they need its examples. -->
+  <!-- Users build this module with those that it needs, so its tests do not depend on the manual's examples. -->
   <dependencies>
     <dependency>
       <groupId>io.operatorlib</groupId>
@@ -38,6 +38,21 @@
       <artifactId>nativeimage</artifactId>
       <version>${graalvm.version}</version>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.operatorlib</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

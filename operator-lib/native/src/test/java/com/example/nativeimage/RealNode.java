@@ -2,7 +2,6 @@ package com.example.nativeimage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.example.RealServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import testsupport.Await;
@@ -63,6 +62,6 @@ record RealNode(Path folder) {
     }
 
     static void await(Await.Assertion assertion) {
-        Await.within(RealServers.PATIENCE).every(Duration.ofMillis(500)).untilAsserted(assertion);
+        Await.within(Duration.ofMinutes(2)).every(Duration.ofMillis(500)).untilAsserted(assertion);
     }
 }

@@ -1,12 +1,7 @@
 package com.example.nativeimage;
 
-import com.example.ShareOperator;
-import com.example.cache.CacheOperator;
 import com.example.foreign.Beans;
-import com.example.setting.SettingOperator;
-import com.example.sidecar.SidecarOperator;
 import io.operatorlib.Kind;
-import io.operatorlib.docs.GreetingOperator;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
@@ -19,21 +14,28 @@ public final class Examples {
 
     private Examples() {}
 
-    public static void main(String[] all) {
+    public static void main(String[] all) throws ReflectiveOperationException {
         String[] args = Arrays.copyOfRange(all, 1, all.length);
         switch (all[0]) {
-            case "cache" -> CacheOperator.main(args);
-            case "greeting" -> GreetingOperator.main(args);
+            case "cache" -> runOfManual("com.example.cache.CacheOperator", args);
+            case "greeting" -> runOfManual("io.operatorlib.docs.GreetingOperator", args);
             case "note" -> NoteOperator.operator().run(args);
-            case "setting" -> SettingOperator.main(args);
-            case "share" -> ShareOperator.main(args);
+            case "setting" -> runOfManual("com.example.setting.SettingOperator", args);
+            case "share" -> runOfManual("com.example.ShareOperator", args);
             case "shop" -> ShopOperator.operator().run(args);
-            case "sidecar" -> SidecarOperator.main(args);
+            case "sidecar" -> runOfManual("com.example.sidecar.SidecarOperator", args);
             case "unlisted-spec" -> NoteOperator.withUnlistedSpec().run(args);
             case "built-in-kinds" -> printBuiltInKinds();
             case "letter" -> printLetter();
             default -> throw new IllegalArgumentException("there is no example " + all[0]);
         }
+    }
+
+    /** Only {@code tools/native-tests} puts the manual's examples on the class path. The folder {@code launcher} has their metadata. */
+    private static void runOfManual(String operator, String[] args) throws ReflectiveOperationException {
+        var main = Class.forName(operator).getDeclaredMethod("main", String[].class);
+        main.setAccessible(true);
+        main.invoke(null, (Object) args);
     }
 
     private static void printLetter() {

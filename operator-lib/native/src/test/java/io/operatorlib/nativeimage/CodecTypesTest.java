@@ -2,8 +2,8 @@ package io.operatorlib.nativeimage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.example.ShareOperator;
 import com.example.foreign.Beans;
+import com.example.nativeimage.Examples;
 import com.google.common.reflect.ClassPath;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
@@ -42,40 +42,9 @@ class CodecTypesTest {
 
     private final Set<Class<?>> found = new HashSet<>();
 
-    /** The codec is the oracle: its Gson remembers each type for which it has needed an adapter. */
-    @Test
-    void eachTypeThatTheExamplesEncodeIsFound() throws Exception {
-        var own = new OperatorJars(List.of(locate(ShareOperator.class)));
-        var types = new CodecTypes(own, LOADER, found::add);
-        var gson = (Gson) read(Codec.class.getDeclaredField("gson"), new Codec());
-        for (Class<?> example : loadExamples()) {
-            types.addReachable(example);
-            for (Field field : example.getDeclaredFields()) {
-                if (Modifier.isStatic(field.getModifiers()) && field.getType() == Kind.class) {
-                    var kind = (Kind<?, ?>) read(field, example);
-                    List.of(kind.spec(), kind.status())
-                            .forEach(type -> assertThat(gson.getAdapter(TypeToken.get(type)))
-                                    .isNotNull());
-                }
-            }
-        }
-        types.addReachable(V1Deployment.class);
-        assertThat(gson.getAdapter(V1Deployment.class)).isNotNull();
-
-        var adapters = (Map<?, ?>) read(Gson.class.getDeclaredField("typeTokenCache"), gson);
-        assertThat(adapters.keySet().stream()
-                        .<Class<?>>map(token -> ((TypeToken<?>) token).getRawType())
-                        .filter(type ->
-                                LOADER.equals(type.getClassLoader()) && (own.contains(type) || !type.isInterface())))
-                .anyMatch(type -> type.getSimpleName().equals("CacheSpec"))
-                .hasSizeGreaterThan(100)
-                .isSubsetOf(found);
-        assertThat(found).as("a model that nothing uses").doesNotContain(V1CronJob.class);
-    }
-
     @Test
     void theBeansOfAnotherJarAreFoundThroughFieldsAndKinds(@TempDir Path folder) throws Exception {
-        var own = new OperatorJars(List.of(copy(folder, ShareOperator.class, Declarations.class, Nested.class)));
+        var own = new OperatorJars(List.of(copy(folder, Examples.class, Declarations.class, Nested.class)));
         var types = new CodecTypes(own, LOADER, found::add);
 
         List.of(Declarations.class, Nested.class, Beans.Unlisted.class).forEach(types::addReachable);
@@ -88,7 +57,7 @@ class CodecTypesTest {
     @Test
     void onlyAJarThatRefersToTheLibraryIsTheOperatorsOwn(@TempDir Path operator, @TempDir Path other) throws Exception {
         Files.writeString(
-                copy(operator, ShareOperator.class, Beans.Listed.class).resolve("crds.yaml"), "");
+                copy(operator, Examples.class, Beans.Listed.class).resolve("crds.yaml"), "");
         for (String name : List.of("META-INF/fabric8/crd.yml", "META-INF/services/a.Service")) {
             Files.createDirectories(operator.resolve(name).getParent());
             Files.writeString(operator.resolve(name), "");
@@ -101,20 +70,6 @@ class CodecTypesTest {
                 .filteredOn(own::contains)
                 .containsExactly(Beans.Listed.class);
         assertThat(own.listResources()).containsExactly("META-INF/fabric8/crd.yml", "crds.yaml");
-    }
-
-    private static List<Class<?>> loadExamples() throws IOException, URISyntaxException {
-        try (var examples = new URLClassLoader(
-                new URL[] {locate(ShareOperator.class).toUri().toURL()}, null)) {
-            return ClassPath.from(examples).getAllClasses().stream()
-                    .<Class<?>>map(file -> Class.forName(LOADER.getUnnamedModule(), file.getName()))
-                    .toList();
-        }
-    }
-
-    private static Object read(Field field, Object owner) throws IllegalAccessException {
-        field.setAccessible(true);
-        return field.get(owner);
     }
 
     private static Path locate(Class<?> type) throws URISyntaxException {

@@ -3,7 +3,6 @@ package com.example.nativeimage;
 import static com.example.nativeimage.RealNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.example.RealServers;
 import io.operatorlib.yaml.KubeYaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +53,7 @@ class NativeImageNightly {
         node = new RealNode(folder);
         classPath = Files.readString(EXAMPLES.resolve("class-path")).strip();
         probePort = FreePorts.pick();
-        webhookUrl = RealServers.findWebhookUrl();
+        webhookUrl = "https://127.0.0.1:" + FreePorts.pick();
         node.control("up");
         node.loadImage(
                 "localhost/tools:1",

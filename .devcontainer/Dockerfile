@@ -2,7 +2,7 @@
 FROM debian:13
 RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-        ca-certificates curl default-jdk-headless git iproute2 kubectl procps
+        ca-certificates curl git iproute2 kubectl openjdk-25-jdk-headless procps
 # Debian's Maven is too old
 COPY --from=maven:3.10 /usr/share/maven /usr/share/maven
 RUN ln -s /usr/share/maven/bin/mvn /usr/local/bin/mvn

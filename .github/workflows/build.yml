@@ -10,15 +10,10 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
   test:
-    strategy:
-      fail-fast: false
-      matrix:
-        java: ["17", "21", "25"]
     uses: ./.github/workflows/debian.yml
     with:
       command: ${{ github.event_name == 'pull_request' && '.ci/run' || '.ci/run all' }}
-      name: jdk-${{ matrix.java }}
-      java: ${{ matrix.java }}
+      name: test
   scripts:
     runs-on: ubuntu-24.04
     timeout-minutes: 10

@@ -11,16 +11,13 @@ on:
         description: Names the uploaded files; unique in a run
         type: string
         required: true
-      java:
-        type: string
-        default: "25"
       graalvm:
         description: Whether the script needs GRAALVM_HOME
         type: boolean
         default: false
       minutes:
         type: number
-        # with an empty cache, .ci/run all first builds Kubernetes, etcd and the earlier releases
+        # with an empty cache, .ci/run all first builds Kubernetes, etcd and the last release
         default: 180
       result:
         description: A folder to upload if the script succeeds
@@ -49,20 +46,13 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          # the tests build the earlier releases from git history
+          # the tests build the last release from git history
           fetch-depth: 0
       # git trusts only a checkout of its own user. Pods of other users must be able to read the programs in the cache.
       - run: |
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
           echo "OPERATORLIB_CACHE=/var/cache/operatorlib" >> "$GITHUB_ENV"
-      - id: jdk25
-        uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-      - run: tools/programs/prepare-debian "$JDK_25"
-        env:
-          JDK_25: ${{ steps.jdk25.outputs.path }}
+      - run: tools/programs/prepare-debian
       # the tests run the quickstart and the tutorials without root
       - run: sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
       # before the JDK of the build, which must come first in PATH
@@ -74,7 +64,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ inputs.java }}
+          java-version: 25
       - run: tools/programs/maven-program >> "$GITHUB_PATH"
       - uses: actions/setup-python@v7
         with:

@@ -18,7 +18,7 @@ jobs:
       - run: tools/programs/maven-program >> "$GITHUB_PATH"
       - uses: actions/setup-go@v7
         with:
-          go-version: stable
+          go-version: "1.27"
           cache: false
       - run: go install github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.2.2
       - run: tools/releasing/check-dependencies

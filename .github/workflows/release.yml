@@ -10,13 +10,11 @@ jobs:
     uses: ./.github/workflows/debian.yml
     with:
       command: .ci/run all
-      name: jdk-17
+      name: test
   build:
     uses: ./.github/workflows/debian.yml
     with:
       command: tools/release --check
-      # the image for the other architecture is made of Debian's JDK
-      java: "17"
       name: release
       result: target/release
   publish:

@@ -12,10 +12,21 @@ machine_architecture() { uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/'; }
 require_java() { # require_java COMMAND
   local program version javac=${JAVA_HOME:+$JAVA_HOME/bin/}javac
   for program in "$javac" mvn; do
-    command -v "$program" >/dev/null || refuse "$1 needs a JDK 17 or newer and Maven; it cannot find $program"
+    command -v "$program" >/dev/null || refuse "$1 needs a JDK 25 or newer and Maven 3.10 or newer; it cannot find $program"
   done
   version=$("$javac" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p') || true
-  [ "${version:-0}" -ge 17 ] || refuse "$1 needs a JDK 17 or newer; $javac -version prints: $("$javac" -version 2>&1)"
+  [ "${version:-0}" -ge 25 ] \
+    || refuse "$1 needs a JDK 25 or newer, but finds $("$javac" -version 2>&1). Set JAVA_HOME to the folder of such a JDK."
+}
+
+# Maven is asked outside the checkout, whose options an older one may not know.
+require_build_tools() { # require_build_tools COMMAND
+  require_java "$1"
+  local version
+  version=$(cd / && mvn -B -v < /dev/null 2> /dev/null | sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p') || true
+  case $version in
+    [12].* | 3.[0-9].*) refuse "$1 needs Maven 3.10 or newer, but finds $version. tools/programs/maven-program fetches one, and prints its folder for the PATH." ;;
+  esac
 }
 
 # The probe of the class Isolation. AppArmor can grant a user namespace without capabilities, so it must use them.

@@ -34,10 +34,10 @@ import testsupport.Programs;
 class TutorialE2E {
     private static final boolean NEWCOMER = Boolean.getBoolean("operatorlib.newcomer");
 
-    /** Maven 3.8 uses sun.misc.Unsafe, of which Java 24 and later complain in the output of each command. */
+    /** Maven's libraries may use sun.misc.Unsafe, of which the JVM would warn in the output of each command. */
     private static final String MAVEN_JVM =
             "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off"
-                    + " -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow";
+                    + " --sun-misc-unsafe-memory-access=allow";
 
     /** The test takes a free port instead, because builds run side by side. */
     private static final String FORWARDED_PORT = "8888";

@@ -156,7 +156,7 @@ class RestrictedMachinesIT {
             throws Exception {
         copyScripts();
         addProgram("mvn", "true");
-        addProgram("javac", "echo javac 17");
+        addProgram("javac", "echo javac 25");
 
         assertThat(run(
                         Restriction.prefixWith(""),
